@@ -68,7 +68,8 @@ mod tests {
                 (their_body.expose(), their_payload.expose())
             );
             seen.extend([*body.expose(), *payload.expose(), *next.to_bytes()]);
-            (mine, theirs) = (next, their_next);
+            mine = next;
+            theirs = their_next;
         }
         seen.sort_unstable();
         seen.dedup();

@@ -231,10 +231,8 @@ mod tests {
     #[test]
     fn both_sides_agree_on_a_secret_and_a_point_of_small_order_is_refused() {
         let mut rng = SeededRng::new(3);
-        let (a, b) = (
-            AgreementIdentity::random(&mut rng),
-            AgreementIdentity::random(&mut rng),
-        );
+        let a = AgreementIdentity::random(&mut rng);
+        let b = AgreementIdentity::random(&mut rng);
         assert_eq!(
             a.dh(&b.public()).unwrap().expose(),
             b.dh(&a.public()).unwrap().expose()
@@ -268,7 +266,8 @@ mod tests {
 
     #[test]
     fn wycheproof_agrees_about_x25519() {
-        let (mut run, mut refused) = (0, 0);
+        let mut run = 0;
+        let mut refused = 0;
         for group in xdh::TestSet::load(xdh::TestName::X25519)
             .unwrap()
             .test_groups

@@ -194,7 +194,8 @@ mod tests {
     fn rfc_5869_agrees() {
         // Appendix A.1, with key and info handed in as parts.
         let mut out = [0; 42];
-        let (salt, info): (Vec<u8>, Vec<u8>) = ((0..13).collect(), (0xf0..0xfa).collect());
+        let salt: Vec<u8> = (0..13).collect();
+        let info: Vec<u8> = (0xf0..0xfa).collect();
         hkdf(
             &salt,
             &[&[0x0b; 11], &[0x0b; 11]],

@@ -301,7 +301,9 @@ mod tests {
         let psk: [u8; 32] = unhex(&vector.init_psks[0]).try_into().unwrap();
         let prologue = unhex(&vector.init_prologue);
         let side = |private: &str, ephemeral: &str, remote: &str, turn| {
-            let (private, ephemeral, remote) = (unhex(private), unhex(ephemeral), unhex(remote));
+            let private = unhex(private);
+            let ephemeral = unhex(ephemeral);
+            let remote = unhex(remote);
             let resolver = Box::new(Resolver {
                 seed: SecretKey::from_bytes([0; 32]),
             });
@@ -341,7 +343,8 @@ mod tests {
             assert_eq!(written, unhex(&message.ciphertext));
             assert_eq!(*reader.read(&written).unwrap(), unhex(&message.payload));
         }
-        let (first, second) = (first.finish().unwrap(), second.finish().unwrap());
+        let first = first.finish().unwrap();
+        let second = second.finish().unwrap();
         assert_eq!(first.hash.as_slice(), unhex(&vector.handshake_hash));
         assert_eq!(first.from_first.expose(), second.from_first.expose());
         assert_eq!(first.from_second.expose(), second.from_second.expose());

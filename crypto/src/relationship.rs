@@ -197,9 +197,8 @@ mod tests {
     #[test]
     fn the_secret_after_a_restore_depends_on_every_part() {
         let resumed = |psk, inviter, scanner, context: &[u8]| {
-            let (psk, chain) = (SecretKey::from_bytes([psk; 32]), |byte| {
-                ChainValue::from_bytes([byte; 32])
-            });
+            let psk = SecretKey::from_bytes([psk; 32]);
+            let chain = |byte| ChainValue::from_bytes([byte; 32]);
             bytes_of(
                 &RelationshipSecret::resumed(&psk, &chain(inviter), &chain(scanner), context)
                     .schedule(),

@@ -342,7 +342,9 @@ mod tests {
     #[test]
     fn a_first_message_carries_nothing() {
         let mut world = World::seeded(5);
-        let (phone, theirs, mut rng) = (&world.phone, world.shop.public(), SeededRng::new(6));
+        let phone = &world.phone;
+        let theirs = world.shop.public();
+        let mut rng = SeededRng::new(6);
         let handshake = Handshake::new(
             PATTERN,
             Turn::First,

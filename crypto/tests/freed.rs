@@ -132,7 +132,8 @@ fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
 
 #[test]
 fn a_long_value_that_was_sealed_or_opened_leaves_nothing_behind() {
-    let (key, mut rng) = (SecretKey::from_bytes([9; 32]), Counting(0));
+    let key = SecretKey::from_bytes([9; 32]);
+    let mut rng = Counting(0);
     let long = b"a scanned letter".repeat(10_000);
     let mut sealed = Vec::new();
     let left = left_by(&long, || {
@@ -167,7 +168,8 @@ fn a_passphrase_that_was_tried_leaves_nothing_of_the_work_behind() {
     let (vault, _) = Vault::create(Protection::None, &mut Counting(0));
     let clear = vault.to_bytes(&mut Counting(0));
     // This rebuilds the file with a passphrase at the minimum cost of 8 KiB, one pass and one lane.
-    let (cost, salt) = ([8_u32, 1, 1], [7; 32]);
+    let cost = [8_u32, 1, 1];
+    let salt = [7; 32];
     let slot = [
         &[1][..],
         cost.map(u32::to_le_bytes).as_flattened(),

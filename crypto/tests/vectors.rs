@@ -197,10 +197,8 @@ fn sealing_keeps_to_its_vectors() {
     ];
     let mut vectors = Vec::new();
     for (number, (name, domain, aad, plaintext, padding)) in (1_u8..).zip(&cases) {
-        let (key, rng) = (
-            sha256(&[b"vector key", &[number]]),
-            sha256(&[b"vector dice", &[number]]),
-        );
+        let key = sha256(&[b"vector key", &[number]]);
+        let rng = sha256(&[b"vector dice", &[number]]);
         let sealed = seal(
             &SecretKey::from_bytes(key),
             *domain,
@@ -668,8 +666,9 @@ fn chains_and_schedules_keep_to_their_vectors() {
     }
 
     let key = |name: &[u8]| SecretKey::from_bytes(sha256(&[b"vector ", name]));
-    let (rekey, for_inviter, for_scanner) =
-        (key(b"rekey"), key(b"for inviter"), key(b"for scanner"));
+    let rekey = key(b"rekey");
+    let for_inviter = key(b"for inviter");
+    let for_scanner = key(b"for scanner");
     let mut rekeyed = json!({
         "rekey_key": hex(rekey.expose()), "for_inviter": hex(for_inviter.expose()),
         "for_scanner": hex(for_scanner.expose()), "context": hex(b"all that both sides said"),
@@ -688,10 +687,8 @@ fn chains_and_schedules_keep_to_their_vectors() {
 
     let psk = key(b"restore psk");
     let chain = |name: &[u8]| sha256(&[b"vector ", name]);
-    let (inviter, scanner) = (
-        chain(b"chain of the inviter"),
-        chain(b"chain of the scanner"),
-    );
+    let inviter = chain(b"chain of the inviter");
+    let scanner = chain(b"chain of the scanner");
     let logs = [[0x24; 16], [0x25; 16]];
     let first = |bytes| ChainValue::from_bytes(bytes);
     let keys = RelationshipSecret::resumed(&psk, &first(inviter), &first(scanner), &logs.concat())

@@ -55,7 +55,8 @@ pub fn routes() -> Routes {
 }
 
 async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
-    let (node, is_brief) = (api.node(), request.brief);
+    let node = api.node();
+    let is_brief = request.brief;
     let asked = tokio::select! {
         biased;
         _ = node.lease.lapsed() => None,
@@ -350,7 +351,8 @@ mod tests {
         );
         api.kept::<OnceLock<Page>>()
             .get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
-        let (shown, id) = (api.kept::<LastViews>(), InvitationId::from_bytes([1; 16]));
+        let shown = api.kept::<LastViews>();
+        let id = InvitationId::from_bytes([1; 16]);
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);

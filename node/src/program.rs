@@ -332,7 +332,8 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     }
     let absolute =
         |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
-    let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
+    let tls_cert = absolute(args.tls_cert);
+    let tls_key = absolute(args.tls_key);
     let parts = Parts {
         gateway: GatewaySettings {
             address: args.gateway,

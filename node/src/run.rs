@@ -486,7 +486,8 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
 /// Listens for the signal that stops the node. A person's node has nothing to reload, so every
 /// SIGHUP stops it.
 fn farewell(daemon: &Daemon) -> io::Result<impl Future<Output = Farewell> + use<>> {
-    let (signals, reloads) = (Signals::listen()?, Arc::clone(&daemon.reloads));
+    let signals = Signals::listen()?;
+    let reloads = Arc::clone(&daemon.reloads);
     Ok(match daemon.node.settings.kind {
         KindWord::Vendor => {
             Either::Left(signals.farewell_of_server(async move || reloads.order())?)
@@ -530,12 +531,14 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     links.abort();
     let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
     parts.passphrase = PassphraseSources { file: None, prompt };
-    (parts.locked, parts.page) = (false, Some(page));
+    parts.locked = false;
+    parts.page = Some(page);
     Ok(())
 }
 
 fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
-    let (listen, announce) = (daemon.node.listening(), daemon.node.announced());
+    let listen = daemon.node.listening();
+    let announce = daemon.node.announced();
     if json {
         let mut line = json!({ "ready": true, "listen": listen, "socket": shown(daemon.socket()) });
         if !announce.is_empty() {

@@ -444,7 +444,8 @@ pub fn columns(
 
 /// All versions of a field, newest first. The cursor is a version number.
 pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing<FieldView>> {
-    let (record_tag, field_tag) = (tx.record_tag(&path.record), tx.field_tag(&path.field));
+    let record_tag = tx.record_tag(&path.record);
+    let field_tag = tx.field_tag(&path.field);
     let row = existing(tx, &path.record)?;
     let present = row.fields.iter().find(|field| field.name == path.field);
     let mut versions: Vec<FieldRow> = tx
@@ -503,7 +504,8 @@ pub fn export(
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| {
         row.path().to_string()
     });
-    let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
+    let mut items = Vec::<ExportedRecord>::new();
+    let mut bytes = 0;
     for row in rows {
         if bytes > EXPORT_PAGE_MAX_BYTES && page.limit < usize::MAX {
             let next = items.last().map(|last| last.record.to_string());
@@ -585,7 +587,8 @@ pub(crate) fn covered(
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
     }
-    let (kind, after) = (tx.kind_tag(kind), after.map(|record| tx.record_tag(record)));
+    let kind = tx.kind_tag(kind);
+    let after = after.map(|record| tx.record_tag(record));
     let mut tags = BTreeSet::new();
     for about in std::iter::once(None).chain(peer.map(Some)) {
         let start = after.map(|record| Key::among(about, kind, record));

@@ -189,10 +189,8 @@ pub fn pdf(lines: &[&str]) -> Vec<u8> {
 
 /// A PDF that carries this file, and whose page unpacks to 2 GiB.
 pub fn bomb(attached: &[&[u8]]) -> Vec<u8> {
-    let (blanks, mut packer) = (
-        vec![b' '; 1 << 20],
-        ZlibEncoder::new(Vec::new(), Compression::best()),
-    );
+    let blanks = vec![b' '; 1 << 20];
+    let mut packer = ZlibEncoder::new(Vec::new(), Compression::best());
     let [first, further] = [(); 2].map(|()| {
         packer
             .write_all(&blanks)
@@ -230,7 +228,9 @@ pub fn hostile() -> Vec<(&'static str, Vec<u8>)> {
 
 /// A PDF of these objects, which are numbered from 1. The first is its catalogue.
 pub fn objects(objects: &[Vec<u8>]) -> Vec<u8> {
-    let (mut file, mut table, count) = (b"%PDF-1.4\n".to_vec(), String::new(), objects.len() + 1);
+    let mut file = b"%PDF-1.4\n".to_vec();
+    let mut table = String::new();
+    let count = objects.len() + 1;
     for (number, object) in (1..).zip(objects) {
         table += &format!("{:010} 00000 n \n", file.len());
         file.extend(
@@ -300,11 +300,9 @@ fn drawn(lines: &[&str]) -> Vec<u8> {
     let mut content = String::new();
     for (row, line) in lines.iter().enumerate().rev() {
         for (column, cell) in line.split('\t').enumerate() {
-            let (left, height, hex) = (
-                40 + 170 * column,
-                800 - 14 * row,
-                cell.chars().map(byte).collect::<String>(),
-            );
+            let left = 40 + 170 * column;
+            let height = 800 - 14 * row;
+            let hex = cell.chars().map(byte).collect::<String>();
             content += &format!("BT /F 10 Tf {left} {height} Td <{hex}> Tj ET\n");
         }
     }

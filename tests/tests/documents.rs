@@ -57,10 +57,8 @@ fn each_page_of_the_reference_runs_and_prints_what_it_shows() {
 
 #[test]
 fn the_index_links_each_page_and_each_link_leads_to_a_file() {
-    let (readme, index) = (
-        root().join("README.md"),
-        root().join("docs/guide/README.md"),
-    );
+    let readme = root().join("README.md");
+    let index = root().join("docs/guide/README.md");
     assert!(
         links(&readme).contains(&index),
         "the README does not link the guide"
@@ -204,7 +202,8 @@ enum End {
 }
 
 fn steps(page: &str) -> Vec<Step> {
-    let (mut steps, mut end) = (Vec::new(), End::Exit(0));
+    let mut steps = Vec::new();
+    let mut end = End::Exit(0);
     let mut rest = page;
     while let Some(start) = ["<!--", "```sh\n"]
         .into_iter()
@@ -386,10 +385,8 @@ impl Reader {
         let what = format!("{}: {command} prints {shown}", self.page);
         self.running.push(child);
         let ids = eventually(&what, PATIENCE_SECONDS, || {
-            let (ended, printed) = (
-                self.running.last_mut().is_some_and(has_ended),
-                read(&output),
-            );
+            let ended = self.running.last_mut().is_some_and(has_ended);
+            let printed = read(&output);
             let ids = compare(shown, &printed);
             assert!(
                 ids.is_some() || !ended,

@@ -148,7 +148,8 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
             .event_of(command::RevokeGrant { grant: id.clone() });
         let (writes, _) = pair.person.handle(event);
         pair.person.commit(&writes);
-        let (vault, mut rng) = (pair.person.vault(), rand_core::UnwrapErr(getrandom::SysRng));
+        let vault = pair.person.vault();
+        let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
         let tx = Tx::new(pair.person.view(), &vault, &mut rng, pair.person.now());
         let peer = Relationship::named(&tx, &petname(0)).unwrap();
         let grant = allod_protocol::sharing::grant::Grant::named(&tx, &id).unwrap();
@@ -259,7 +260,8 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
         let stranger = prepared::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
         pair.vendor.commit(&stranger);
         let copies = {
-            let (vault, mut rng) = (pair.vendor.vault(), rand_core::UnwrapErr(getrandom::SysRng));
+            let vault = pair.vendor.vault();
+            let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
             let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
             let [owner, stranger] = [prepared::owner(), STRANGER.to_owned()]
                 .map(|name| Relationship::named(&tx, &name).unwrap().id);
@@ -400,7 +402,8 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
 #[test]
 fn one_pairs_also_with_a_disk_that_is_nearly_full() {
     let mut world = World::seeded(62);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.room(alice, true);
     world.pair(shop, alice);
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);

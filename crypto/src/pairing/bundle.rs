@@ -113,7 +113,8 @@ impl BundleSecrets {
         let signing = SigningIdentity::random(rng);
         let agreement = AgreementIdentity::random(rng);
         let xwing = XWingSecret::generate(rng);
-        let (mut route_id, mut log_id) = ([0; 16], [0; 16]);
+        let mut route_id = [0; 16];
+        let mut log_id = [0; 16];
         rng.fill_bytes(&mut route_id);
         rng.fill_bytes(&mut log_id);
         BundleSecrets {
@@ -157,7 +158,9 @@ impl BundleSecrets {
             error: BundleError,
         };
         let mut key = || parts.array().map(Zeroizing::new);
-        let (signing, agreement, xwing) = (key()?, key()?, key()?);
+        let signing = key()?;
+        let agreement = key()?;
+        let xwing = key()?;
         let secrets = BundleSecrets {
             signing: SigningIdentity::from_bytes(&signing),
             agreement: AgreementIdentity::from_bytes(&agreement),

@@ -488,7 +488,8 @@ enum Tail {
 /// Decodes all whole bytes. A strict decoder could not tell a truncated text from a damaged one.
 fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationError> {
     let mut raw = Zeroizing::new(Vec::with_capacity(INVITATION_TEXT_MAX_BYTES));
-    let (mut pending, mut pending_bits) = (0_u16, 0_u32);
+    let mut pending = 0_u16;
+    let mut pending_bits = 0_u32;
     for byte in text.bytes().filter(|byte| !byte.is_ascii_whitespace()) {
         let value = match byte.to_ascii_uppercase() {
             letter @ b'A'..=b'Z' => letter - b'A',

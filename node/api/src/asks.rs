@@ -257,7 +257,8 @@ same_cases!(Stage => RoundState: Running, Done, Stopped);
 
 impl From<Round> for RoundJson {
     fn from(round: Round) -> Self {
-        let (asked, began) = (round.question, Some(Time(round.began)));
+        let asked = round.question;
+        let began = Some(Time(round.began));
         Self {
             began,
             ..Self::of(

@@ -255,7 +255,8 @@ impl Who {
     #[must_use]
     pub fn for_a_contract(mut self) -> Self {
         if self.contract_email.is_some() || self.contract_address.is_some() {
-            let (email, address) = (self.contract_email.clone(), self.contract_address.clone());
+            let email = self.contract_email.clone();
+            let address = self.contract_address.clone();
             self = Self {
                 legal_name: None,
                 email,

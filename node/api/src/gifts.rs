@@ -52,7 +52,8 @@ impl GiftJson {
         }: Decision,
         records: u64,
     ) -> Self {
-        let (accepted, refused) = (accepted == Some(true), accepted == Some(false));
+        let refused = accepted == Some(false);
+        let accepted = accepted == Some(true);
         Self {
             peer,
             id: giver.long(),

@@ -192,7 +192,8 @@ json_structs! {
 
 impl From<&AboutOtherView> for HeldBackJson {
     fn from(other: &AboutOtherView) -> Self {
-        let (path, peer) = (other.record.to_string(), other.about.clone());
+        let path = other.record.to_string();
+        let peer = other.about.clone();
         Self {
             path,
             peer,

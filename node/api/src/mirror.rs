@@ -64,12 +64,11 @@ impl MirrorJson {
     /// Adds another shard's part. The worse state counts.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
-        let (due, locked) = (
-            self.due.saturating_add(other.due),
-            self.locked.saturating_add(other.locked),
-        );
+        let due = self.due.saturating_add(other.due);
+        let locked = self.locked.saturating_add(other.locked);
         let rank = |part: &Self| part.state.known().map(|state| state as u8);
-        let (lag_s, database) = (self.lag_s.max(other.lag_s), self.database.clone());
+        let lag_s = self.lag_s.max(other.lag_s);
+        let database = self.database.clone();
         Self {
             due,
             locked,

@@ -69,7 +69,9 @@ impl Route {
         path: &'static str,
         parts: &'static [&'static str],
     ) -> Self {
-        let (media_type, answer, routing) = ("application/json", "Done", Routing::Own);
+        let media_type = "application/json";
+        let answer = "Done";
+        let routing = Routing::Own;
         Self {
             method,
             path,

@@ -338,7 +338,8 @@ impl From<Choice> for TermsChoiceJson {
     ) -> Self {
         let state = match standing {
             Standing::Proposed(one) => {
-                let (state, text) = (one.body.state(), &one.body.text().clauses);
+                let state = one.body.state();
+                let text = &one.body.text().clauses;
                 let mine = if state == State::Countered {
                     &one.body.first.clauses
                 } else {

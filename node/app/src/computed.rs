@@ -58,7 +58,8 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
         return Err(Refusal::AnswersOfPersons {}.into());
     }
     let fixed = api.output(List).await?;
-    let (as_of, answers) = (as_of.clone(), answers.to_vec());
+    let as_of = as_of.clone();
+    let answers = answers.to_vec();
     with_index(api, move |index| {
         let one = |answer| match fixed.iter().find(|one| one.is(answer, as_of.month())) {
             Some(one) => Computed {
@@ -136,7 +137,8 @@ async fn values(
             Ok(value) => values.push((answer, value)),
             Err(_) if missing == Missing::Skipped => {}
             Err(lack) => {
-                let (path, missing) = (answer.as_str().to_owned(), lack.as_str().to_owned());
+                let path = answer.as_str().to_owned();
+                let missing = lack.as_str().to_owned();
                 return Err(NodeRefusal::AnswerLacks { path, missing }.into());
             }
         }
@@ -218,7 +220,8 @@ pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
     ) {
         return Ok(None);
     }
-    let (mut views, as_of) = (Vec::new(), as_of(api));
+    let mut views = Vec::new();
+    let as_of = as_of(api);
     for path in paths {
         let is_below = |answer: &ComputedAnswer| *path == Path::Record(answer.path().record);
         let selectors = match path {

@@ -81,7 +81,8 @@ async fn decide(api: &Api, decide: Decide) -> Reply<GiftJson> {
     // Unwanted gifts must be given back even if the caller disconnects.
     let decided = api.to_its_end(|api| async move {
         let (decision, unwanted) = api.output(decide).await?;
-        let (giver, kind) = (decision.giver, decision.kind.to_string());
+        let giver = decision.giver;
+        let kind = decision.kind.to_string();
         let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
         for grant in unwanted {

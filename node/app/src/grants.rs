@@ -109,7 +109,8 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
         Missing::Refused
     };
     let all = selectors(&texts)?;
-    let (mut fields, mut stored) = (Vec::new(), all.clone());
+    let mut fields = Vec::new();
+    let mut stored = all.clone();
     stored.retain(|selector| !selector.kind().is_computed());
     if !stored.is_empty() || all.is_empty() {
         fields = api

@@ -23,7 +23,8 @@ pub async fn with_index<T: Send + 'static>(
 ) -> Reply<T> {
     // This runs in its own task, so that the index is not lost when a caller disconnects.
     let done = api.to_its_end(|api| async move {
-        let (shared, host) = (api.kept::<SharedIndex>(), &api.host);
+        let shared = api.kept::<SharedIndex>();
+        let host = &api.host;
         let mut held = shared.lock().await;
         let mut index = Index::refreshed(
             held.take(),

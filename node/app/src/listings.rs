@@ -86,10 +86,8 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
             .checked_sub(1)
             .map(u128::to_be_bytes)
     };
-    let (mut after, mut found) = (
-        from.and_then(before).map(RelationshipId::from_bytes),
-        Vec::new(),
-    );
+    let mut after = from.and_then(before).map(RelationshipId::from_bytes);
+    let mut found = Vec::new();
     loop {
         let part = api
             .output(Step {
@@ -117,7 +115,8 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
 
 /// The newest entries of all logs.
 pub(crate) async fn latest(api: &Api, skip: usize, limit: usize) -> Reply<Listing<EntryView>> {
-    let (wanted, mut newest) = (skip.saturating_add(limit), Vec::<EntryView>::new());
+    let wanted = skip.saturating_add(limit);
+    let mut newest = Vec::<EntryView>::new();
     let take = |entry: EntryView| {
         newest.insert(
             newest.partition_point(|known| Reverse(known.at) <= Reverse(entry.at)),
@@ -141,7 +140,8 @@ pub(crate) async fn verify(api: &Api) -> Reply<VerifiedView> {
         heads: Vec::new(),
     };
     let add = |one: VerifiedView| {
-        (all.ok, all.entries) = (all.ok && one.ok, all.entries + one.entries);
+        all.ok = all.ok && one.ok;
+        all.entries = all.entries + one.entries;
         all.gaps.extend(one.gaps);
         all.heads.extend(one.heads);
     };

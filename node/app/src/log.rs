@@ -23,7 +23,8 @@ pub fn routes() -> Routes {
 
 /// Returns a message's English text, and its id and facts.
 fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
-    let (mut known, mut json) = (Facts::none(), Map::new());
+    let mut known = Facts::none();
+    let mut json = Map::new();
     for (name, text) in facts {
         // Counts must be numbers, because they select a plural form.
         let count = text
@@ -77,7 +78,8 @@ async fn log(
         after,
     }: ReadLog,
 ) -> Reply<Items<EntryJson>> {
-    let (since, page) = (read_optional_time(&since)?, page(limit, after)?);
+    let since = read_optional_time(&since)?;
+    let page = page(limit, after)?;
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
         return Ok(entries(
@@ -88,7 +90,8 @@ async fn log(
 }
 
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
-    let (peer, skip) = (request.peer, request.skip.unwrap_or(0));
+    let peer = request.peer;
+    let skip = request.skip.unwrap_or(0);
     let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {

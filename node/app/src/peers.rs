@@ -164,7 +164,8 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
             .map(|peer| peer_json(&api, peer))
             .collect());
     }
-    let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
+    let mut peers = Vec::<PeerJson>::new();
+    let mut after = None;
     loop {
         let page = api
             .output(command::SomePeers {
@@ -296,7 +297,8 @@ async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<Ma
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && request.peer.is_none() {
-        let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
+        let mut peers = Vec::<PeerJson>::new();
+        let mut after = None;
         loop {
             let page = api
                 .output(command::SomePeers {

@@ -132,7 +132,8 @@ async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCan
 }
 
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
-    let ((_, outcomes), now) = (api.output(rules::List).await?, api.now());
+    let (_, outcomes) = api.output(rules::List).await?;
+    let now = api.now();
     let loan = |RuleOutcome {
                     at, peer, unseen, ..
                 }| {

@@ -157,7 +157,8 @@ impl Api {
         &self,
         command: impl Fn(Page) -> C,
     ) -> Reply<Vec<T>> {
-        let (mut all, mut after) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut after = None;
         loop {
             let listing = self
                 .output(command(Page {

@@ -90,10 +90,8 @@ impl Others {
 
     /// Passes the request on to each shard as it came, and returns the answers.
     pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
-        let (method, body) = (
-            self.method.as_str(),
-            self.body.as_ref().filter(|_| self.method != Method::GET),
-        );
+        let method = self.method.as_str();
+        let body = self.body.as_ref().filter(|_| self.method != Method::GET);
         self.gather(|_| Some((method, self.url(), body.cloned())))
             .await
     }
@@ -194,7 +192,8 @@ impl Others {
         &self,
         request: impl Fn(u8) -> Option<(&'m str, Url, Option<Value>)>,
     ) -> Vec<(u8, T)> {
-        let (mut shards, mut calls) = (Vec::new(), Vec::<Pending<'_, Value>>::new());
+        let mut shards = Vec::new();
+        let mut calls = Vec::<Pending<'_, Value>>::new();
         for (shard, client) in &self.clients {
             let Some((method, url, body)) = request(*shard) else {
                 continue;

@@ -79,7 +79,8 @@ mod tests {
 
     #[test]
     fn marks_that_have_run_out_go_first_and_then_the_oldest() {
-        let (mut marks, today) = (Marks::default(), Day::parse("2031-01-06").unwrap());
+        let mut marks = Marks::default();
+        let today = Day::parse("2031-01-06").unwrap();
         marks.add(0, None, today);
         marks.add(1, Some(today.plus(1)), today);
         marks.add(2, None, today.plus(2));

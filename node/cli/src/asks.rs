@@ -107,7 +107,8 @@ impl NewAskArgs {
         if selectors.is_empty() && optional.is_empty() {
             return Err(CliError::usage("cli-nothing-asked"));
         }
-        let (purpose, until) = (typed_purpose(&purpose)?, Until { until }.end()?);
+        let purpose = typed_purpose(&purpose)?;
+        let until = Until { until }.end()?;
         Ok(SendAsk {
             peer,
             selectors,
@@ -278,7 +279,8 @@ async fn with_alike(
     let ask = &detail.ask;
     let mut items = Vec::new();
     for alike in detail.alike.iter().filter(|_| !is_json()) {
-        let (selector, value) = (safe_text(&alike.selector), value_text(&alike.value));
+        let selector = safe_text(&alike.selector);
+        let value = value_text(&alike.value);
         let facts = facts!(
             peer = &ask.peer,
             selector = &selector,
@@ -526,7 +528,8 @@ pub async fn say_waiting(session: &Session) {
 
 /// Prints who asks, for what and why. This comes before the first prompt.
 fn say_who_asks(ask: &AskJson) {
-    let (reason, benefit) = (safe_text(&ask.reason), safe_text(&ask.benefit));
+    let reason = safe_text(&ask.reason);
+    let benefit = safe_text(&ask.benefit);
     let lines = [
         Some(msg!(
             "answer-who",
@@ -612,8 +615,10 @@ async fn answer_assistant(
     agent: &AgentAskJson,
     args: AnswerArgs,
 ) -> Done {
-    let (ask, until) = (&detail.ask, args.until.end()?);
-    let (now, consent) = (time_text::now(), args.consent);
+    let ask = &detail.ask;
+    let until = args.until.end()?;
+    let now = time_text::now();
+    let consent = args.consent;
     let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
     let end = until.timestamp().unwrap_or(usual);
     if end > now.after(AGENT_LOAN_MAX) {

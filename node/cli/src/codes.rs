@@ -99,10 +99,8 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     {
         return pictures.show(format!("{text}\n"), "code-too-small");
     }
-    let (how, reach) = (
-        translate(msg!("code-how", id = &code.id)),
-        translate(format!("code-reach-{}", code.reach)),
-    );
+    let how = translate(msg!("code-how", id = &code.id));
+    let reach = translate(format!("code-reach-{}", code.reach));
     let risk = code
         .risk
         .as_ref()

@@ -519,13 +519,13 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     }
     let mut answer = session.json(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = answers::items(&answer)?;
-    let (count, new) = (
-        all.len(),
-        all.into_iter()
-            .filter(|one| one.new == Some(true))
-            .collect_vec(),
-    );
-    (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
+    let count = all.len();
+    let new = all
+        .into_iter()
+        .filter(|one| one.new == Some(true))
+        .collect_vec();
+    answer["mails"] = survey.mails.into();
+    answer["new"] = new.len().into();
     end_if_json(&answer)?;
     print_table(&new, row)?;
     if survey.mails > 0 {

@@ -52,10 +52,8 @@ pub struct CustomersArgs {
 }
 
 async fn customers(session: &Session, args: CustomersArgs) -> Done {
-    let (search, purpose) = (
-        args.search,
-        args.purpose.as_deref().map(typed_purpose).transpose()?,
-    );
+    let search = args.search;
+    let purpose = args.purpose.as_deref().map(typed_purpose).transpose()?;
     if let Some(to) = &args.csv {
         return write(session, to, search, purpose).await;
     }
@@ -96,7 +94,8 @@ async fn write(
     let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
     file.write_all(csv.as_bytes()).at_path(to)?;
     file.finish()?;
-    let (mut answer, missing) = (answers::to_json(&recorded)?, session.client.missing().all());
+    let mut answer = answers::to_json(&recorded)?;
+    let missing = session.client.missing().all();
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }

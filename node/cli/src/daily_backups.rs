@@ -106,10 +106,8 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
 }
 
 async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
-    let (market, consent) = (
-        crate::market_server::address(typed)?,
-        consent.required_by_node(session).await?,
-    );
+    let market = crate::market_server::address(typed)?;
+    let consent = consent.required_by_node(session).await?;
     if consent.has_reader() {
         notice(msg!("market-backup-who", host = market.host()));
         notice("market-backup-words");

@@ -86,7 +86,8 @@ pub struct GrantArgs {
 async fn grant(session: &Session, args: GrantArgs) -> Done {
     let consent = args.consent;
     let mode = args.mode.as_deref();
-    let (purpose, until) = (typed_purpose(&args.purpose)?, args.until.end()?);
+    let purpose = typed_purpose(&args.purpose)?;
+    let until = args.until.end()?;
     let lease = typed_duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
         return Err(CliError::usage(msg!(
@@ -491,7 +492,8 @@ fn uses(direction: &Word<GrantDirection>, count: u64, is_kept: bool) -> String {
     } else {
         ("used-by-them", "used-kept")
     };
-    let (read, kept) = (translate(msg!(read, count)), translate(kept));
+    let read = translate(msg!(read, count));
+    let kept = translate(kept);
     match (count, is_kept) {
         (0, true) => kept,
         (_, true) => format!("{read}, {kept}"),

@@ -129,7 +129,8 @@ pub async fn import(
 
 /// Counts the records that were held back at first and imported after confirmation.
 fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
-    (all.held_back, all.held_back_more) = (Vec::new(), 0);
+    all.held_back = Vec::new();
+    all.held_back_more = 0;
     for item in released {
         if all.brought.iter().all(|known| known.record != item.record) {
             all.brought.push(item);
@@ -339,7 +340,8 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
             .first()
             .map(|path| path.display().to_string())
             .unwrap_or_default();
-        let (is_told, kind) = (u64::from(args.kind.is_some()), args.kind.as_text());
+        let is_told = u64::from(args.kind.is_some());
+        let kind = args.kind.as_text();
         say(msg!(
             "import-more-skipped",
             count = skipped.len() - SKIPPED_SHOWN,
@@ -384,9 +386,10 @@ fn files_of(import: &ImportJson) -> String {
 
 /// What the mailboxes brought, if the id names such an import that is not undone yet.
 async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
-    let (Some(beginning), mut after) = (ImportId::beginning(id), None) else {
+    let Some(beginning) = ImportId::beginning(id) else {
         return Ok(None);
     };
+    let mut after = None;
     let is_named = |one: &ImportJson| {
         ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning))
     };

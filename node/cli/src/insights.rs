@@ -179,7 +179,8 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
             .map(|sums| sums.items),
         _ => Ok(Vec::new()),
     };
-    let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
+    let left_out = beside(LEFT_OUT).await?;
+    let income = beside(INCOME).await?;
     if sums.is_empty() && left_out.is_empty() && income.is_empty() {
         let id = if is_whole && args.page.after.is_none() {
             what

@@ -251,7 +251,8 @@ pub async fn request(
 }
 
 async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
-    let (text, lang) = (args.text.as_text(), lang().as_str());
+    let text = args.text.as_text();
+    let lang = lang().as_str();
     let step = || {
         AddLetterStep::new(&args.request, what)
             .text(text)
@@ -346,7 +347,8 @@ fn letter_of(answer: &Value) -> Done<LetterJson> {
 }
 
 fn how_to_send(view: &LetterJson) -> &'static str {
-    let (proceeding, place) = (&view.proceeding, view.proceeding.newest());
+    let proceeding = &view.proceeding;
+    let place = view.proceeding.newest();
     match &proceeding.steps[place].letter {
         _ if standing::paper_ways(proceeding, place).is_some() => "post",
         _ if proceeding.is_in_doubt() => "doubt",
@@ -373,8 +375,9 @@ fn target(
 }
 
 fn save(view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
-    let (proceeding, place, (to, stem)) =
-        (&view.proceeding, view.proceeding.newest(), target(view, to));
+    let proceeding = &view.proceeding;
+    let place = view.proceeding.newest();
+    let (to, stem) = target(view, to);
     let none = || CliError::usage(msg!("letter-none-written", id = proceeding.reference()));
     let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
     letter_files::save(letter, to.as_deref(), &stem, &proceeding.enclosed(place))
@@ -482,14 +485,12 @@ fn tell(answer: &Value) -> Done {
 
 /// Prints the state of a request, what happened so far, and what to do next.
 pub fn show(view: &LetterJson) -> Done {
-    let (
-        LetterJson {
-            proceeding,
-            standing,
-            ..
-        },
-        lang,
-    ) = (view, lang());
+    let LetterJson {
+        proceeding,
+        standing,
+        ..
+    } = view;
+    let lang = lang();
     let mut lines = vec![format!(
         "{}  {}",
         proceeding.reference(),
@@ -590,7 +591,8 @@ pub fn show(view: &LetterJson) -> Done {
     let tried_on = proceeding
         .mishap()
         .map_or(standing.today, |mailing| mailing.day());
-    let (on, who) = (String::from(tried_on), proceeding.addressee());
+    let on = String::from(tried_on);
+    let who = proceeding.addressee();
     let facts = facts!(
         on,
         who,

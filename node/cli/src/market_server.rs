@@ -94,13 +94,15 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
         } => ban(session, &mut open()?, &what, undo),
         OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(explained)?),
         OperatorCommand::Link { url } => {
-            let (url, mut operator) = (url.as_deref().map(address).transpose()?, open()?);
+            let url = url.as_deref().map(address).transpose()?;
+            let mut operator = open()?;
             url.map_or(Ok(()), |url| operator.link(&url))
                 .map_err(explained)?;
             list_links(session, &operator).await
         }
         OperatorCommand::Unlink { url } => {
-            let (url, mut operator) = (address(&url)?, open()?);
+            let url = address(&url)?;
+            let mut operator = open()?;
             if !operator.unlink(&url).map_err(explained)? {
                 return Err(CliError::failed(
                     Code::NotFound,
@@ -179,7 +181,8 @@ async fn serve(session: &Session, config: Config) -> Done {
     logging::start();
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
-    let (url, certificate) = (config.url.to_string(), config.certificate.clone());
+    let url = config.url.to_string();
+    let certificate = config.certificate.clone();
     let reload = async move || {
         if let Some(certificate) = &certificate {
             certificate.reload("market").await;
@@ -230,7 +233,8 @@ struct LiftedJson<'a> {
 }
 
 fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> Done {
-    let (explained, typed) = (|error| explain(session, error), typed.to_ascii_lowercase());
+    let explained = |error| explain(session, error);
+    let typed = typed.to_ascii_lowercase();
     let ban = if typed.contains("://") {
         Ban::Origin(address(&typed)?)
     } else if is_domain(&typed) {

@@ -56,7 +56,8 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
                 .await?;
             say("mirror-removed")?;
             if !removed.waiting.is_empty() {
-                let (count, shards) = (removed.waiting.len(), listed(&removed.waiting));
+                let count = removed.waiting.len();
+                let shards = listed(&removed.waiting);
                 say_with_try(msg!("mirror-waiting", count, shards))?;
                 if !removed.left_copies {
                     return Ok(());

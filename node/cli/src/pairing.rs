@@ -282,7 +282,8 @@ fn show_invitation(
     for_here: bool,
     reach: Option<NodeReach>,
 ) -> Done {
-    let (invitation, link) = (answer.invitation.as_str(), answer.link.as_deref());
+    let invitation = answer.invitation.as_str();
+    let link = answer.link.as_deref();
     let text = safe_text(answer.link.as_ref().unwrap_or(&answer.invitation));
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if is_json() {
@@ -486,7 +487,8 @@ async fn read_picture(path: &Path) -> Done<String> {
                 CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
             }
             qr::ReadError::NoCode { width, height } => {
-                let (width, height) = (width.to_string(), height.to_string());
+                let width = width.to_string();
+                let height = height.to_string();
                 CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
             }
         })?;

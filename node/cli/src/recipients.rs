@@ -132,7 +132,8 @@ pub fn asked(
 pub fn reached<'r>(peer: &str, all: impl IntoIterator<Item = &'r RecipientJson>) -> Vec<String> {
     let mut lines = Vec::new();
     for one in RecipientJson::merged(all) {
-        let (name, rest) = (&one.name, one.unreported());
+        let name = &one.name;
+        let rest = one.unreported();
         if !one.passed.is_empty() {
             let things = name_things(&one.passed);
             lines.push(translate(msg!(

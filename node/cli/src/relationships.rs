@@ -51,7 +51,8 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
             )
             .await?
             .items;
-        let (until, mode) = (grant.until.timestamp(), Some(grant.mode.as_str()));
+        let until = grant.until.timestamp();
+        let mode = Some(grant.mode.as_str());
         grants::show_leaving(recipient, &values, &grant.purpose, until, mode, consent)?;
     }
     Ok(!suspended.is_empty())
@@ -131,7 +132,8 @@ pub struct ForgetArgs {
 }
 
 async fn forget(session: &Session, args: ForgetArgs) -> Done {
-    let (peer, consent) = (&args.peer, args.consent);
+    let peer = &args.peer;
+    let consent = args.consent;
     if !consent.yes
         && !preview_grants(session, consent, peer, |_| true).await?
         && consent.is_asked()

@@ -170,10 +170,8 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
             take_terms,
         }) => {
             let name = name.or_else(|| price.as_ref().map(|_| translate("offers-plain-name")));
-            let (file, asks) = (
-                file.as_deref().map(read_file).transpose()?,
-                Some(ask).filter(|asks| !asks.is_empty()),
-            );
+            let file = file.as_deref().map(read_file).transpose()?;
+            let asks = Some(ask).filter(|asks| !asks.is_empty());
             let quote = QuoteRequest {
                 price,
                 file,

@@ -109,7 +109,8 @@ struct MovedJson {
 }
 
 async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
-    let (home, to) = (session.home.clone(), checked(session, files).await?);
+    let home = session.home.clone();
+    let to = checked(session, files).await?;
     let secret = to.secret_file.display().to_string();
     let prepared = blocking(move || Move::prepare(&home, to)).await?;
     let has_passphrase = prepared.needs_passphrase()?;
@@ -138,7 +139,8 @@ struct JoinedJson {
 }
 
 async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice) -> Done {
-    let (home, files) = (session.home.clone(), checked(session, files).await?);
+    let home = session.home.clone();
+    let files = checked(session, files).await?;
     let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
     end_if_json(&JoinedJson { shard })?;
     say(msg!(

@@ -111,7 +111,8 @@ async fn thread(session: &Session, peer: &str, page: &PagingArgs) -> Done {
     }
     for message in messages.iter().rev() {
         // A text stays on its one line, so that it can't pass for a further message.
-        let (at, standing) = (local_time(&message.at), translate(message.standing()));
+        let at = local_time(&message.at);
+        let standing = translate(message.standing());
         print(&format!("{at}  {standing}\n  {}", safe_text(&message.text)))?;
     }
     if pages.about()["muted"] == true {

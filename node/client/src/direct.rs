@@ -90,8 +90,8 @@ mod tests {
 
     #[tokio::test]
     async fn neither_an_abandoned_request_nor_the_client_keeps_a_stopped_node_alive() {
-        let ((stop, stopping), (node, mut dropped)) =
-            (watch::channel(false), mpsc::channel::<()>(1));
+        let (stop, stopping) = watch::channel(false);
+        let (node, mut dropped) = mpsc::channel::<()>(1);
         let direct = Direct::new(COMPUTER, stopping, move |_| {
             let node = node.clone();
             Box::pin(async move {

@@ -54,11 +54,9 @@ impl Archive {
     /// Begins the archive of all records, or of one kind. A refusal comes here, before any byte.
     pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
         let request = ExportRecords::new().kind(kind).limit(500);
-        let (first, client, runtime) = (
-            fetch(client, &request).await?,
-            client.clone(),
-            Handle::current(),
-        );
+        let first = fetch(client, &request).await?;
+        let client = client.clone();
+        let runtime = Handle::current();
         let (pieces, archive) = mpsc::channel(2);
         tokio::task::spawn_blocking(move || {
             let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(pieces.clone()));
@@ -102,7 +100,8 @@ fn write(
         .compression_level(Some(1))
         .unix_permissions(0o600);
     let options = options.last_modified_time(zip_time(&page.exported).unwrap_or_default());
-    let (mut zip, mut fingerprints) = (ZipWriter::new_stream(out), BTreeSet::new());
+    let mut zip = ZipWriter::new_stream(out);
+    let mut fingerprints = BTreeSet::new();
     zip.start_file(RECORDS, options.large_file(true))
         .map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);

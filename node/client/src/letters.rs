@@ -54,7 +54,8 @@ pub async fn file(
     mut files: Vec<(String, Bytes)>,
 ) -> Result<Value, ClientError> {
     step.id.clone_from(&proceeding.request);
-    (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
+    step.dry_run = true;
+    step.found.files = vec![AnswerFile::default(); files.len()];
     client.call(step.to_call().untyped()).await?;
     for (name, record) in proceeding
         .reply(&step.reply)
@@ -72,12 +73,11 @@ pub async fn file(
         stopped: None,
     };
     for (name, bytes) in files {
-        let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
+        let kept = keep(client, &name, &bytes).await?;
+        let before = filing.found.records;
         filing.open(&name, bytes).await?;
-        let (would_leave, stopped) = (
-            std::mem::take(&mut filing.would_leave),
-            StopCause::deserialize(json!(filing.stopped.take())).ok(),
-        );
+        let would_leave = std::mem::take(&mut filing.would_leave);
+        let stopped = StopCause::deserialize(json!(filing.stopped.take())).ok();
         let records = filing.found.records - before;
         filing.found.files.push(AnswerFile {
             name,
@@ -117,11 +117,9 @@ struct Filing<'f> {
 impl Filing<'_> {
     /// Reads a file, or each file of an archive.
     async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
-        let (own_name, file, size_bytes) = (
-            name.to_owned(),
-            Cursor::new(bytes.clone()),
-            bytes.len() as u64,
-        );
+        let own_name = name.to_owned();
+        let file = Cursor::new(bytes.clone());
+        let size_bytes = bytes.len() as u64;
         let mut members = match self
             .wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0))
             .await
@@ -284,10 +282,8 @@ async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, Clie
 
 /// The bytes of a stored file.
 pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
-    let (mut download, mut bytes) = (
-        client.download(DownloadFile::new(fingerprint)).await?,
-        Vec::new(),
-    );
+    let mut download = client.download(DownloadFile::new(fingerprint)).await?;
+    let mut bytes = Vec::new();
     while let Some(piece) = download.next().await? {
         bytes.extend_from_slice(&piece);
     }

@@ -528,7 +528,8 @@ mod tests {
     fn events_come_out_whole_however_the_bytes_are_cut() {
         let stream = b": hello\n\nid: 7\nevent: granted\ndata: {\"a\":1}\n\nid: 8\ndata: one\r\ndata:two\r\n\r\n";
         for cut in 1..stream.len() {
-            let (mut lines, mut ready) = (Lines::default(), VecDeque::new());
+            let mut lines = Lines::default();
+            let mut ready = VecDeque::new();
             for piece in stream.chunks(cut) {
                 lines.take(piece, &mut ready).unwrap();
             }
@@ -551,7 +552,8 @@ mod tests {
 
     #[test]
     fn an_event_without_end_is_refused_before_it_fills_the_memory() {
-        let (mut lines, mut ready) = (Lines::default(), VecDeque::new());
+        let mut lines = Lines::default();
+        let mut ready = VecDeque::new();
         let result =
             (0..=LINE_MAX_BYTES / 1024).try_for_each(|_| lines.take(&[b'x'; 1024], &mut ready));
         assert!(matches!(result, Err(ClientError::Broken(_))));

@@ -151,10 +151,8 @@ mod tests {
                 .unwrap();
             caller
         };
-        let (client, status) = (
-            Client::new(home.path()),
-            ShowStatus::new().to_call().untyped(),
-        );
+        let client = Client::new(home.path());
+        let status = ShowStatus::new().to_call().untyped();
         let (_caller, answer) = tokio::join!(node, client.call(&status));
         assert!(answer.unwrap().is_object());
     }

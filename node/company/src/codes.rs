@@ -120,10 +120,8 @@ fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
 }
 
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
-    let (members, codes) = (
-        api.node().shards_with_addresses()?,
-        api.output(command::Codes {}).await?,
-    );
+    let members = api.node().shards_with_addresses()?;
+    let codes = api.output(command::Codes {}).await?;
     Ok(codes
         .into_iter()
         .map(|code| described(code, &members))

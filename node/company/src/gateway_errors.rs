@@ -77,7 +77,9 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         }
         replace_peer(&mut failure, &person.long());
     }
-    let (id, code, mut body) = (failure.id, failure.code, error_json(&failure));
+    let id = failure.id;
+    let code = failure.code;
+    let mut body = error_json(&failure);
     advice::reword(&mut body.error);
     let status = match id {
         "node-gateway-call-reused" => StatusCode::UNPROCESSABLE_ENTITY,

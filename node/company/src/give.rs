@@ -155,7 +155,8 @@ pub async fn give(
     fields: Map<String, Value>,
     lang: Lang,
 ) -> Reply<Vec<DeliveryStatus>> {
-    let (record, mut items) = (record_path(record)?, Vec::new());
+    let record = record_path(record)?;
+    let mut items = Vec::new();
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;
         let schema = Schema::of(&record.kind).and_then(|schema| schema.type_of(&path.field));

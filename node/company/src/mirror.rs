@@ -64,7 +64,8 @@ pub async fn start(api: Api) {
 /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied
 /// and `are_gone` does not declare its copies gone. Nothing has changed then.
 async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
-    let (node, worker) = (api.node(), api.kept::<Worker>());
+    let node = api.node();
+    let worker = api.kept::<Worker>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
     let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl {
@@ -140,7 +141,8 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else {
         return Ok(None);
     };
-    let (due, locked) = (system.behind, system.system.except.len() as u64);
+    let due = system.behind;
+    let locked = system.system.except.len() as u64;
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
     let state = if mirror.is_unreviewed {
         MirrorState::Unreviewed

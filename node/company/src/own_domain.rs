@@ -51,7 +51,8 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
         Found::NotNamed => DomainState::Denied,
         Found::NoAnswer => DomainState::Unchecked,
     };
-    let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
+    let key = key_text(&claim.key);
+    let url = domain_file::url(&claim);
     Ok(OwnDomainJson {
         domain: claim.domain,
         key,

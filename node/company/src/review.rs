@@ -31,7 +31,8 @@ async fn review_approve(
     others: Others,
     ApproveReview { id }: ApproveReview,
 ) -> Reply<ReviewJson> {
-    let (ours, theirs) = (api.output(Approve(id)).await, others.repeat().await);
+    let ours = api.output(Approve(id)).await;
+    let theirs = others.repeat().await;
     let ours = match ours {
         // Only another shard was restored.
         Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => {

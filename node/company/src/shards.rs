@@ -137,7 +137,8 @@ impl Shards {
     /// The shards of this one's company. It does not wait.
     #[must_use]
     pub fn new(shard: Arc<Shard>) -> Arc<Self> {
-        let (key, mut nonce) = (shard.database().secret().derive("calls"), [0; 16]);
+        let key = shard.database().secret().derive("calls");
+        let mut nonce = [0; 16];
         allod_platform::rng().fill_bytes(&mut nonce);
         Arc::new(Self {
             shard,
@@ -172,7 +173,8 @@ impl Shards {
     /// away.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
-        let (mut members, mut last) = (self.shard.members(), locked(&self.last_list));
+        let mut members = self.shard.members();
+        let mut last = locked(&self.last_list);
         members.retain(|member| member.row.state != State::Filling);
         if !members.is_empty() || last.0.elapsed() >= LIST_KEPT {
             *last = (Instant::now(), members);
@@ -197,7 +199,8 @@ impl Shards {
         if shard.members().is_empty() {
             return Err(self.unknown());
         }
-        let (asked, looking) = (Instant::now(), Arc::clone(&self.looking));
+        let asked = Instant::now();
+        let looking = Arc::clone(&self.looking);
         let look = async move {
             let turn = looking.lock_owned().await;
             // A look that began meanwhile serves all who waited.

@@ -72,7 +72,8 @@ async fn list_staff(api: Api, _: ListStaff) -> Reply<Items<LoginJson>> {
 async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLoginJson> {
     let role =
         Role::parse(&role).ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
-    let (password, mut salt) = (passphrase::suggestion(), [0; 32]);
+    let password = passphrase::suggestion();
+    let mut salt = [0; 32];
     allod_platform::rng().fill_bytes(&mut salt);
     let hash = hashed(&api, Zeroizing::new(password.clone()), salt).await?;
     let login = api

@@ -76,7 +76,8 @@ impl About {
     pub fn new(node: String, name: String, kind: KindWord) -> Self {
         let at = Timestamp::default();
         let listen = LISTEN_HERE.map(str::to_owned).to_vec();
-        let (announce, gateway) = (Vec::new(), String::new());
+        let announce = Vec::new();
+        let gateway = String::new();
         Self {
             at,
             node,
@@ -253,7 +254,8 @@ pub fn write<W: Write>(
 
 /// All rows in key order, read page by page.
 pub fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
-    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
+    let mut page = Vec::new().into_iter();
+    let mut after = None::<Vec<u8>>;
     std::iter::from_fn(move || {
         if page.len() == 0 {
             match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
@@ -586,11 +588,10 @@ mod tests {
 
     #[test]
     fn the_unsent_signatures_of_an_earlier_release_are_left_out() {
-        let (kept, unsent) = (
-            vec![Table::Domains.byte(), 3, 7],
-            vec![Table::Domains.byte(), 4, 7],
-        );
-        let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
+        let kept = vec![Table::Domains.byte(), 3, 7];
+        let unsent = vec![Table::Domains.byte(), 4, 7];
+        let mut store = MemoryStore::default();
+        let mut batch = Batch::new();
         batch.put(kept.clone(), vec![1]);
         batch.put(unsent, vec![1]);
         store.commit(&batch).unwrap();
@@ -791,7 +792,8 @@ mod tests {
 
     #[test]
     fn no_backup_and_other_words_are_told_from_damage() {
-        let (mine, other) = (made(&[]), made(&[]));
+        let mine = made(&[]);
+        let other = made(&[]);
         for file in [&b""[..], b"ALLODVLT", b"{\"allod\":1}"] {
             assert!(matches!(mine.read(file), Err(ReadError::NoBackup)));
         }

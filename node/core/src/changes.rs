@@ -231,9 +231,8 @@ mod tests {
 
     #[test]
     fn a_client_learns_every_change_or_that_it_must_read_everything() {
-        let (mut changes, id) = (Recent::default(), |number| {
-            RelationshipId::from_bytes([number; 16])
-        });
+        let mut changes = Recent::default();
+        let id = |number| RelationshipId::from_bytes([number; 16]);
         [1, 2, 1]
             .into_iter()
             .for_each(|number| changes.add(id(number)));
@@ -245,11 +244,9 @@ mod tests {
 
     #[test]
     fn mere_contact_touches_a_relationship_without_changing_it() {
-        let (changes, id, mut batch) = (
-            Changes::default(),
-            RelationshipId::from_bytes([1; 16]),
-            Batch::new(),
-        );
+        let changes = Changes::default();
+        let id = RelationshipId::from_bytes([1; 16]);
+        let mut batch = Batch::new();
         batch.put(
             allod_protocol::step::table::Key::their_log(id)
                 .as_bytes()

@@ -113,11 +113,9 @@ mod tests {
 
     #[test]
     fn effects_wait_for_every_write_of_an_asynchronous_store() {
-        let (changes, begun, durable) = (
-            Changes::default(),
-            RefCell::new(Vec::new()),
-            RefCell::new(None),
-        );
+        let changes = Changes::default();
+        let begun = RefCell::new(Vec::new());
+        let durable = RefCell::new(None);
         let mut commit = pin!(overflowing().commit(&changes, async |writes| {
             begun.borrow_mut().push(writes.len());
             poll_fn(|_| durable.take().map_or(Poll::Pending, Poll::Ready)).await

@@ -146,13 +146,11 @@ fn own(index: &Index, field: &str) -> String {
 
 /// Whole years on the first of the month. Somebody born on 29 February is a year older on 1 March.
 fn age(birthday: &str, as_of: &AsOf) -> Result<i16, Lack> {
-    let (born, on) = (
-        birthday
-            .trim()
-            .parse::<Date>()
-            .map_err(|_| Lack::Birthday)?,
-        as_of.first,
-    );
+    let born = birthday
+        .trim()
+        .parse::<Date>()
+        .map_err(|_| Lack::Birthday)?;
+    let on = as_of.first;
     // Address books write the year 1604 or 0 for a birthday whose year is not known.
     if born.year() < 1900 || born > on.last_of_month() {
         return Err(Lack::Birthday);
@@ -225,7 +223,8 @@ fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
         all: Decimal,
         night: Decimal,
     }
-    let (mut days, year) = (BTreeMap::<Date, Day>::new(), as_of.year_before());
+    let mut days = BTreeMap::<Date, Day>::new();
+    let year = as_of.year_before();
     for reading in readings
         .iter()
         .filter(|reading| reading.end_s - reading.start_s <= HOUR_S)
@@ -248,10 +247,8 @@ fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
         }
     }
     days.retain(|_, day| day.covered_s >= WHOLE_DAY_S);
-    let (all, night): (Decimal, Decimal) = (
-        days.values().map(|day| day.all).sum(),
-        days.values().map(|day| day.night).sum(),
-    );
+    let all: Decimal = days.values().map(|day| day.all).sum();
+    let night: Decimal = days.values().map(|day| day.night).sum();
     if days.len() < READING_DAYS_MIN || all <= Decimal::ZERO {
         return Err(Lack::HourlyReadings);
     }

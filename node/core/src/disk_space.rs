@@ -102,7 +102,8 @@ impl DiskWatch {
 
     /// Resets the state for a new engine, which assumes that there is enough space.
     pub fn begin(&mut self) {
-        (self.is_short, self.is_full) = (false, false);
+        self.is_short = false;
+        self.is_full = false;
     }
 
     /// Whether a shortage was reported. The disk must then be polled even while the node is idle.
@@ -114,10 +115,8 @@ impl DiskWatch {
     /// Measures the disk, and returns an event for each state that has changed.
     pub fn news(&mut self) -> Vec<Event> {
         let space = (self.look)();
-        let (is_short, is_full) = (
-            space.is_some_and(Space::is_short),
-            space.is_some_and(Space::is_full),
-        );
+        let is_short = space.is_some_and(Space::is_short);
+        let is_full = space.is_some_and(Space::is_full);
         let free_bytes = space.map_or(0, |space| space.free_bytes);
         let mut news = Vec::new();
         if is_short != std::mem::replace(&mut self.is_short, is_short) {

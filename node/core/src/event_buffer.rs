@@ -296,7 +296,8 @@ mod tests {
             .acquire_owned()
             .await
             .unwrap();
-        let (newest, heard) = (event_buffer.newest.subscribe(), Arc::new(AtomicU64::new(0)));
+        let newest = event_buffer.newest.subscribe();
+        let heard = Arc::new(AtomicU64::new(0));
         let mut watcher = Watcher {
             event_buffer: Arc::clone(&event_buffer),
             newest,

@@ -144,8 +144,10 @@ pub struct Books {
 impl Books {
     /// Builds the books. `name` is the owner's name, and `each` visits the records of a kind.
     pub(crate) fn read(name: &str, today: Date, each: impl Fn(&str, &mut dyn FnMut(&Row))) -> Self {
-        let (zone, mut owner) = (TimeZone::system(), read_owner(name, &each));
-        let (mut asked, mut movements) = (BTreeSet::new(), Movements::default());
+        let zone = TimeZone::system();
+        let mut owner = read_owner(name, &each);
+        let mut asked = BTreeSet::new();
+        let mut movements = Movements::default();
         each("request", &mut |row| {
             asked.insert(row.text("who").to_owned());
         });

@@ -240,7 +240,8 @@ fn page<'a>(
     skip: u32,
     limit: u32,
 ) -> impl Iterator<Item = Record<'a>> {
-    let (start, end) = (skip as usize, skip.saturating_add(limit) as usize);
+    let start = skip as usize;
+    let end = skip.saturating_add(limit) as usize;
     if end < records.len() {
         records.select_nth_unstable_by(end, &order);
         records.truncate(end);

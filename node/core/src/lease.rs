@@ -57,10 +57,8 @@ impl Lease {
     /// The lease of a node that has not taken this shard over yet.
     #[must_use]
     pub fn of(environment: &'static dyn Environment, shard: Arc<dyn LeasedShard>) -> Self {
-        let (stage, watched) = (
-            watch::Sender::new(Stage::Standby),
-            Mutex::new(Instant::now()),
-        );
+        let stage = watch::Sender::new(Stage::Standby);
+        let watched = Mutex::new(Instant::now());
         Self(Some(Arc::new(Shared {
             shard,
             environment,
@@ -108,7 +106,8 @@ impl Lease {
     /// One of [`REFUSALS`], which all have the code `Unreachable`.
     pub fn confirm(&self) -> Result<(), Failure> {
         let Some(shared) = &self.0 else { return Ok(()) };
-        let (stage, shard) = (*shared.stage.borrow(), u64::from(shared.shard.number()));
+        let stage = *shared.stage.borrow();
+        let shard = u64::from(shared.shard.number());
         let refusal = match stage {
             Stage::Writer if shared.shard.holds_lease() => return Ok(()),
             Stage::Writer if shared.shard.is_writer() => NodeRefusal::DatabaseAwaited {

@@ -39,7 +39,8 @@ mod tests {
 
     #[test]
     fn what_others_cause_is_said_once_a_minute_with_how_often_it_was() {
-        let (mut limiter, start) = (LogLimiter::default(), Instant::now());
+        let mut limiter = LogLimiter::default();
+        let start = Instant::now();
         assert_eq!(limiter.count_at(start), Some(1));
         let mut rest = (0..600)
             .filter_map(|tenth| limiter.count_at(start + Duration::from_millis(tenth * 100)));

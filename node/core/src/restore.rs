@@ -129,7 +129,9 @@ impl<R: Read> Opened<R> {
             batch.put(key, value);
         }
         store.commit(&batch).and_then(|()| store.check())?;
-        let (vault, kind, now) = (&self.vault, self.about.kind.into_kind(), clock());
+        let vault = &self.vault;
+        let kind = self.about.kind.into_kind();
+        let now = clock();
         match step_by_step(store, |view, after| {
             incarnation::begin(view, vault, kind, now, rng, after)
         }) {

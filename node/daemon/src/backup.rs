@@ -35,10 +35,8 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
         (BACKUP_TIME_HEADER, known_time(made.about.at)),
     ];
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let (at, state) = (
-        made.about.at,
-        (File::from_std(made.file), made.size_bytes, api, permit),
-    );
+    let at = made.about.at;
+    let state = (File::from_std(made.file), made.size_bytes, api, permit);
     let pieces = stream::try_unfold(
         state,
         move |(mut file, left_bytes, api, permit)| async move {

@@ -97,7 +97,8 @@ impl Company {
             // The same record may have been written through another shard a moment ago.
             self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
         }
-        let (changed, losses) = (ChangedNames::default(), self.progress.borrow().losses);
+        let changed = ChangedNames::default();
+        let losses = self.progress.borrow().losses;
         let answer = node
             .engine
             .run_erased(command.noting(Arc::clone(&changed)))
@@ -150,7 +151,8 @@ impl Company {
 
     /// Waits for a round that begins from now on. Returns the company's version after it.
     async fn round(&self) -> Option<i64> {
-        let (mut turn, mut progress) = (0, self.progress.subscribe());
+        let mut turn = 0;
+        let mut progress = self.progress.subscribe();
         self.asked.send_modify(|asked| {
             *asked += 1;
             turn = *asked;

@@ -40,9 +40,10 @@ impl Couriers {
     }
 
     pub(crate) fn start(&self) -> Courier {
-        let ((orders_in, orders), (events_in, events)) =
-            (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
-        let (clients, running) = (self.clients.clone(), self.running.subscribe());
+        let (orders_in, orders) = mpsc::unbounded_channel();
+        let (events_in, events) = mpsc::channel(EVENTS_WAITING);
+        let clients = self.clients.clone();
+        let running = self.running.subscribe();
         self.runtime.spawn(async move {
             serve(COMPUTER, clients, orders, events_in).await;
             drop(running);

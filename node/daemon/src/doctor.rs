@@ -43,7 +43,8 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         )
         .await;
     }
-    let (dir, settings) = (node.home.clone(), node.settings.clone());
+    let dir = node.home.clone();
+    let settings = node.settings.clone();
     let kept = blocking(move || Ok(shard::examine(&dir, &settings)))
         .await
         .unwrap_or_default();
@@ -93,7 +94,8 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         None => node.engine.output(command::Peers {}).await.ok(),
     };
     let known = peers.as_deref().unwrap_or_default();
-    let (bound, kind) = (node.listening(), node.settings.kind);
+    let bound = node.listening();
+    let kind = node.settings.kind;
     // A company is never advised to take a port other than the one that it has, or had.
     let told = known.iter().flat_map(|peer| &peer.told_addresses);
     let port = port_of(&bound)

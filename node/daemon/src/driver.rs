@@ -207,7 +207,8 @@ impl Running {
         let began = self.driver.clock.now().running;
         let mut stepped = began;
         while let Some(input) = next {
-            let (mut direct, mut through_market) = (None, None);
+            let mut direct = None;
+            let mut through_market = None;
             let event = match input {
                 Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
                 Input::Order(order) => {
@@ -477,8 +478,8 @@ impl Running {
                 let _ = done.send(());
             }
             Order::Store { told } => {
-                let (engine, size_bytes) =
-                    (self.driver.store.engine(), self.driver.store.size_bytes());
+                let engine = self.driver.store.engine();
+                let size_bytes = self.driver.store.size_bytes();
                 let _ = told.send(StoreState {
                     engine,
                     size_bytes,

@@ -99,7 +99,8 @@ impl Node {
 
     async fn set_reach(&self, request: SetReach) -> Result<ReachJson, Failure> {
         let _turn = self.outside.turn.lock().await;
-        let (listening, former) = (self.listening(), self.outside.file().forwarded);
+        let listening = self.listening();
+        let former = self.outside.file().forwarded;
         let typed = request
             .address
             .map(|typed| typed_addresses(&typed, port_of(&listening)))
@@ -133,7 +134,8 @@ impl Node {
 
     async fn save_reach(&self, chosen: &Announced) -> Result<(), Failure> {
         let _settings = self.turn.lock().await;
-        let (home, typed) = (self.home.clone(), chosen.typed.clone());
+        let home = self.home.clone();
+        let typed = chosen.typed.clone();
         blocking(move || Settings::set_announce(&home, &typed)).await?;
         self.outside
             .change(|file| file.forwarded.clone_from(&chosen.forwarded))
@@ -147,7 +149,8 @@ impl Node {
     }
 
     async fn keep_forwarding(&self) {
-        let (mut changes, mut has_failed) = (self.listening.changes(), false);
+        let mut changes = self.listening.changes();
+        let mut has_failed = false;
         loop {
             sleep(SETTLED_AFTER).await;
             changes.mark_unchanged();
@@ -188,16 +191,15 @@ impl Node {
 
     /// A time that can't be saved is left out, and the next call is noted instead.
     async fn note_calls(&self) {
-        let (mut direct, mut by_market) = (
-            self.listening.called_from.subscribe(),
-            self.listening.called_by_market.subscribe(),
-        );
+        let mut direct = self.listening.called_from.subscribe();
+        let mut by_market = self.listening.called_by_market.subscribe();
         loop {
             let is_direct = tokio::select! {
                 _ = direct.changed() => true,
                 _ = by_market.changed() => false,
             };
-            let (now, file) = (self.clock.now().wall.as_millis(), self.outside.file());
+            let now = self.clock.now().wall.as_millis();
+            let file = self.outside.file();
             let is_due = |noted: Option<u64>| {
                 noted.is_none_or(|noted| Duration::from_millis(now.abs_diff(noted)) >= NOTED_EVERY)
             };
@@ -210,7 +212,8 @@ impl Node {
                 }
                 continue;
             }
-            let (from, told) = (*direct.borrow_and_update(), self.listening.told());
+            let from = *direct.borrow_and_update();
+            let told = self.listening.told();
             let address = told
                 .iter()
                 .find(|address| any_is_public(slice::from_ref(address)))

@@ -47,7 +47,8 @@ impl Outside {
         change: impl FnOnce(&mut OutsideFile),
     ) -> Result<(), Failure> {
         let _saving = self.saving.lock().await;
-        let (mut file, home) = (self.file(), Arc::clone(&self.home));
+        let mut file = self.file();
+        let home = Arc::clone(&self.home);
         change(&mut file);
         if file != self.file() {
             let saved = blocking(move || file.save(&home).map(|()| file)).await?;

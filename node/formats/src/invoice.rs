@@ -165,10 +165,8 @@ impl Invoice {
         let stated = |name, text: &Option<String>| {
             text.as_deref().map(|text| amount(name, text)).transpose()
         };
-        let (vat, total) = (
-            stated("vat_total", &self.vat_total)?,
-            stated("total_with_vat", &self.total_with_vat)?,
-        );
+        let vat = stated("vat_total", &self.vat_total)?;
+        let total = stated("total_with_vat", &self.total_with_vat)?;
         if self.lines.is_empty() {
             return Ok((
                 Vec::new(),
@@ -180,13 +178,13 @@ impl Invoice {
             "lines",
             "must be at most 200, each with a name and with decimal numbers as text",
         );
-        let (mut lines, mut net, mut tax) = (Vec::new(), Decimal::ZERO, Decimal::ZERO);
+        let mut lines = Vec::new();
+        let mut net = Decimal::ZERO;
+        let mut tax = Decimal::ZERO;
         for line in &self.lines {
             let number = |text: &Option<String>| stated("lines", text).map_err(|_| bad_line);
-            let (own, rate) = (
-                amount("lines", &line.net_amount).map_err(|_| bad_line)?,
-                number(&line.vat_rate)?,
-            );
+            let own = amount("lines", &line.net_amount).map_err(|_| bad_line)?;
+            let rate = number(&line.vat_rate)?;
             let is_rate =
                 rate.is_none_or(|rate| (Decimal::ZERO..=Decimal::ONE_HUNDRED).contains(&rate));
             if !is_rate
@@ -195,10 +193,8 @@ impl Invoice {
             {
                 return Err(bad_line);
             }
-            (net, tax) = (
-                net + own,
-                tax + own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED,
-            );
+            net = net + own;
+            tax = tax + own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
             let count = number(&line.quantity)?
                 .map(|count| format!("{} × ", count.normalize()))
                 .unwrap_or_default();

@@ -83,10 +83,8 @@ pub fn parse(bytes: &[u8]) -> Result<Json, OfferError> {
 /// As [`read`], from JSON that is already parsed. A member that is `null` counts as missing.
 pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
     let file = Member::root(json).object(&MEMBERS)?;
-    let (name, price) = (
-        file.required("name")?.name()?,
-        price::read(file.required("price")?)?,
-    );
+    let name = file.required("name")?.name()?;
+    let price = price::read(file.required("price")?)?;
     let category = match (file.get("category"), defaults.category) {
         (None, Some(category)) => category,
         _ => file
@@ -237,7 +235,9 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
         _ => number(is).map(Scalar::Decimal),
     };
     let [min, max] = ["min", "max"].map(|bound| member.get(bound).map(number).transpose());
-    let (min, max, is) = (min?, max?, member.get("is").map(is).transpose()?);
+    let min = min?;
+    let max = max?;
+    let is = member.get("is").map(is).transpose()?;
     let has_order = !matches!(answer, ComputedAnswer::Over18 | ComputedAnswer::HomeArea);
     let can_be_met = match (min, max) {
         (None, None) => is.is_some(),

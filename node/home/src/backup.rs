@@ -120,14 +120,12 @@ impl Making {
 
     /// Copies the next piece, and returns whether that was the last.
     pub fn copy_piece(&mut self, view: &dyn View) -> Result<bool, WriteError> {
-        let (limit, mut read_bytes) = (
-            if view.is_remote() {
-                REMOTE_PAGE_ROWS
-            } else {
-                BACKUP_PAGE_ROWS
-            },
-            0,
-        );
+        let limit = if view.is_remote() {
+            REMOTE_PAGE_ROWS
+        } else {
+            BACKUP_PAGE_ROWS
+        };
+        let mut read_bytes = 0;
         while read_bytes < PIECE_BYTES {
             let page = view.scan(&[], self.after.as_deref(), limit)?;
             self.after = page.get(limit - 1).map(|(last, _)| last.clone());
@@ -200,7 +198,8 @@ mod tests {
             3 * BACKUP_PAGE_ROWS,
             5 * BACKUP_PAGE_ROWS + 1,
         ] {
-            let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
+            let mut store = MemoryStore::default();
+            let mut batch = Batch::new();
             (0..count).for_each(|number| {
                 batch.put(key(2 * number), vec![1; PIECE_BYTES / BACKUP_PAGE_ROWS])
             });

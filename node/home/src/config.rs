@@ -230,7 +230,8 @@ impl Settings {
             KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
             KindWord::Vendor => listen_everywhere(port),
         };
-        let (store, gateway) = (StoreSettings::default(), GatewaySettings::default());
+        let store = StoreSettings::default();
+        let gateway = GatewaySettings::default();
         Self {
             format: FORMAT,
             node,

@@ -117,8 +117,10 @@ pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
 /// Reads both files, without connecting.
 pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Failure> {
     let url = DatabaseUrl(String::from_utf8_lossy(&read_file(url_file)?).into_owned());
-    let (target, content) = (Target::parse(&url)?, read_file(secret_file)?);
-    let (least, most) = (SECRET_MIN_BYTES as u64, FILE_MAX_BYTES as u64);
+    let target = Target::parse(&url)?;
+    let content = read_file(secret_file)?;
+    let least = SECRET_MIN_BYTES as u64;
+    let most = FILE_MAX_BYTES as u64;
     let refused = |fault: &str| NodeRefusal::DatabaseBadSecret {
         fault: fault.to_owned(),
         least,

@@ -98,10 +98,8 @@ impl Reserve {
     /// Allocates as much as possible. It ignores the reported free space, which leaves out what
     /// root may still use.
     fn take_what_is_free(&self) {
-        let (mut held, wanted) = (
-            self.held_bytes(),
-            Space::under(&self.home).map_or(0, Space::reserve_bytes),
-        );
+        let mut held = self.held_bytes();
+        let wanted = Space::under(&self.home).map_or(0, Space::reserve_bytes);
         if held >= wanted {
             return;
         }
@@ -145,7 +143,8 @@ mod tests {
     #[test]
     fn a_reserve_that_is_missing_or_a_hole_is_allocated() {
         let home = tempfile::tempdir().unwrap();
-        let (reserve, path) = (Reserve::of(home.path()), home.path().join(FILE));
+        let reserve = Reserve::of(home.path());
+        let path = home.path().join(FILE);
         for _ in 0..2 {
             assert_eq!(reserve.held_bytes(), 0);
             reserve.refill();
@@ -173,7 +172,8 @@ mod tests {
     #[test]
     fn neither_a_links_target_nor_another_home_is_touched() {
         let outside = tempfile::tempdir().unwrap();
-        let (home, other) = (outside.path().join("home"), outside.path().join("other"));
+        let home = outside.path().join("home");
+        let other = outside.path().join("other");
         fs::create_dir(&home).unwrap();
         fs::write(&other, "precious").unwrap();
         std::os::unix::fs::symlink(&other, home.join(FILE)).unwrap();

@@ -238,7 +238,8 @@ mod tests {
     #[test]
     fn a_phrase_sets_a_passphrase_only_where_no_node_runs_and_only_one_that_is_one() {
         let made = crate::fixtures::TestHome::new(None);
-        let (home, phrase) = (made.dir(), Zeroizing::new(made.phrase.clone()));
+        let home = made.dir();
+        let phrase = Zeroizing::new(made.phrase.clone());
         let vault = VaultFile::of(&home);
         let before = std::fs::read(vault.path()).unwrap();
         let set = |text: &str| {

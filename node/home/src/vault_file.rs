@@ -210,7 +210,8 @@ mod tests {
 
     #[test]
     fn a_vault_is_never_written_over_that_of_another_home() {
-        let (old, new) = (TestHome::new(None), TestHome::new(None));
+        let old = TestHome::new(None);
+        let new = TestHome::new(None);
         let file = VaultFile::of(&old.dir());
         let vault = file.open(&Key::None).unwrap();
         file.recreate_if_removed().unwrap();
@@ -280,10 +281,8 @@ mod tests {
 
     #[test]
     fn a_passphrase_opens_the_vault_however_its_accents_are_typed() {
-        let (composed, apart) = (
-            "un bel \u{e9}t\u{e9} chaud",
-            "un bel e\u{301}te\u{301} chaud",
-        );
+        let composed = "un bel \u{e9}t\u{e9} chaud";
+        let apart = "un bel e\u{301}te\u{301} chaud";
         for set in [composed, apart] {
             let home = TestHome::new(Some(set));
             let file = VaultFile::of(&home.dir());
@@ -296,7 +295,8 @@ mod tests {
 
     #[test]
     fn a_passphrase_that_was_changed_opens_it_however_its_accents_are_typed() {
-        let (composed, apart) = ("\u{e9}t\u{e9}", "e\u{301}te\u{301}");
+        let composed = "\u{e9}t\u{e9}";
+        let apart = "e\u{301}te\u{301}";
         let home = TestHome::new(None);
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();

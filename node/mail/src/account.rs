@@ -112,7 +112,8 @@ impl Server {
 
     #[must_use]
     pub fn url(&self, service: Service) -> String {
-        let (Self { host, port, .. }, (scheme, _)) = (self, service.scheme(self.security));
+        let Self { host, port, .. } = self;
+        let (scheme, _) = service.scheme(self.security);
         if host.contains(':') {
             format!("{scheme}://[{host}]:{port}")
         } else {

@@ -161,7 +161,9 @@ impl Imap {
     }
 
     async fn examine_once(&mut self, folder: &str) -> Result<Examined, Error> {
-        let (mut uid_validity, mut uid_next, mut exists) = (None, None, 0);
+        let mut uid_validity = None;
+        let mut uid_next = None;
+        let mut exists = 0;
         let note = |line: &[u8]| {
             let code = |name| number(after(line, name)?.split(|byte| *byte == b']').next()?);
             uid_validity = code("OK [UIDVALIDITY ").or(uid_validity);
@@ -202,7 +204,8 @@ impl Imap {
     /// The heads of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone are
     /// left out.
     pub async fn heads(&mut self, uids: &[u32]) -> Result<Vec<Head>, Error> {
-        let (mut wanted, mut heads) = (BTreeSet::from_iter(uids.iter().copied()), BTreeMap::new());
+        let mut wanted = BTreeSet::from_iter(uids.iter().copied());
+        let mut heads = BTreeMap::new();
         // The second round is for mails whose structure the server could not tell, or we could not
         // read.
         for structure in ["BODYSTRUCTURE ", ""] {
@@ -230,7 +233,8 @@ impl Imap {
 
     /// A whole mail, cut at `max_bytes`. `None` if it is gone.
     pub async fn mail(&mut self, uid: u32, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        let (mut found, max_bytes) = (None, max_bytes.min(BODY_MAX_BYTES));
+        let mut found = None;
+        let max_bytes = max_bytes.min(BODY_MAX_BYTES);
         let note = |line: &[u8]| {
             let fetched = Fetched::read(line).filter(|fetched| fetched.number("UID") == Some(uid));
             if let Some(body) = fetched.as_ref().and_then(Fetched::body) {
@@ -294,7 +298,8 @@ impl Imap {
     }
 
     async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Error> {
-        let (mut uids, mut bytes) = (Vec::new(), 0);
+        let mut uids = Vec::new();
+        let mut bytes = 0;
         let note = |line: &[u8]| {
             bytes += line.len();
             let found = after(line, "SEARCH ")

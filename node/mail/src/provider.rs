@@ -211,12 +211,10 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
 
 fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
     let (name, domain) = address.split_once('@')?;
-    let (mut reader, mut entries, mut entry, mut text) = (
-        Reader::from_str(xml),
-        Vec::new(),
-        Entry::default(),
-        String::new(),
-    );
+    let mut reader = Reader::from_str(xml);
+    let mut entries = Vec::new();
+    let mut entry = Entry::default();
+    let mut text = String::new();
     loop {
         match reader.read_event().ok()? {
             Event::Start(tag) => {

@@ -71,7 +71,9 @@ impl Smtp {
             let address = text.parse::<Address>().ok().filter(|_| is_address(text));
             address.ok_or_else(|| Error::rejected(b"501 bad address"))
         };
-        let (from, to, connection) = (address(&self.from)?, address(to)?, &mut self.connection);
+        let from = address(&self.from)?;
+        let to = address(to)?;
+        let connection = &mut self.connection;
         let is_8_bit = !mail.is_ascii()
             && connection
                 .server_info()
@@ -176,10 +178,8 @@ mod tests {
     async fn outcome(to: &str, answers: &[&str]) -> (Result<(), Error>, String) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = async {
-            let (mut stream, mut heard) = (
-                BufReader::new(listener.accept().await.unwrap().0),
-                String::new(),
-            );
+            let mut stream = BufReader::new(listener.accept().await.unwrap().0);
+            let mut heard = String::new();
             for answer in ["220 hello", "250 hello", "250 ok"].iter().chain(answers) {
                 let _ = stream.write_all(format!("{answer}\r\n").as_bytes()).await;
                 let end = if answer.starts_with("354") {

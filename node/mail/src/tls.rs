@@ -169,10 +169,8 @@ mod tests {
                 PrivateKeyDer::from_pem_slice(key.as_bytes()).unwrap(),
             )
             .unwrap();
-        let (acceptor, listener) = (
-            TlsAcceptor::from(Arc::new(config)),
-            TcpListener::bind("127.0.0.1:0").await.unwrap(),
-        );
+        let acceptor = TlsAcceptor::from(Arc::new(config));
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         for (host, ca, expected) in [
             ("127.0.0.1", &own, None),
             ("127.0.0.1", &other, Some(Error::Untrusted)),

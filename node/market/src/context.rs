@@ -26,7 +26,8 @@ impl Context {
         claim: &Claim,
         asker: impl Hash,
     ) -> Answer<BoxFuture<'static, Found>> {
-        let (outside, domain) = (Arc::clone(&self.outside), claim.domain.clone());
+        let outside = Arc::clone(&self.outside);
+        let domain = claim.domain.clone();
         let fetch = async move { outside.keys(domain).await.map(Arc::from) };
         let keys = proofs.start(
             (claim.domain.clone(), &claim.domain),
@@ -34,7 +35,8 @@ impl Context {
             self.outside.now(),
             fetch,
         )?;
-        let (store, claim) = (self.store.clone(), claim.clone());
+        let store = self.store.clone();
+        let claim = claim.clone();
         Ok(Box::pin(async move {
             let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
             if found == Found::Named

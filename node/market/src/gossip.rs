@@ -74,9 +74,8 @@ impl Gossip {
                 .and_then(|free| free.local_addr())
                 .map_err(failed)?,
         );
-        let (topics, other) = (Topics::default(), |why: String| {
-            failed(io::Error::other(why))
-        });
+        let topics = Topics::default();
+        let other = |why: String| failed(io::Error::other(why));
         let mut swarm =
             swarm::swarm(&ledger.key, topics.clone()).map_err(|error| other(error.to_string()))?;
         swarm
@@ -107,10 +106,8 @@ impl Gossip {
     pub(crate) fn spawn(self, context: &Arc<Context>, tasks: &mut JoinSet<()>) {
         let (driver, commands) = mpsc::channel(GOSSIP_WAITING);
         tasks.spawn(Driver::new(self.swarm, self.topics, Arc::clone(context)).run(commands));
-        let (following, announcing) = (
-            follow(Arc::clone(context), driver.clone()),
-            Arc::clone(context),
-        );
+        let following = follow(Arc::clone(context), driver.clone());
+        let announcing = Arc::clone(context);
         tasks.spawn(async move {
             let _lock = self.lock;
             tokio::select! {
@@ -123,7 +120,9 @@ impl Gossip {
 
 /// Keeps one task for each link that the operator has named. Returns if one panics.
 async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
-    let (mut tasks, mut running, seen) = (JoinSet::new(), HashMap::new(), Arc::<Seen>::default());
+    let mut tasks = JoinSet::new();
+    let mut running = HashMap::new();
+    let seen = Arc::<Seen>::default();
     loop {
         if let Ok((named, fresh)) = context.store.change(|ledger| ledger.follow_links()).await {
             let ended = running.extract_if(|url, _| !named.contains(url) || fresh.contains(url));

@@ -265,7 +265,8 @@ impl Server {
         if body.size_hint().lower() > most_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
-        let (mut held, mut chunks) = (Held::default(), Body::new(body).into_data_stream());
+        let mut held = Held::default();
+        let mut chunks = Body::new(body).into_data_stream();
         let whole = async {
             while let Some(chunk) = chunks.next().await {
                 let chunk = chunk.map_err(|_| Refusal::Malformed("The body broke off."))?;

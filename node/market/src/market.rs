@@ -71,17 +71,16 @@ impl Market {
             .as_ref()
             .map(|address| Gossip::listen(address, &config, &mut ledger))
             .transpose()?;
-        let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
+        let watchers = ledger.watchers.clone();
+        let about = about(&config, gossip.as_ref());
         let (store, thread) =
             Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
-        let (context, mut tasks) = (
-            Arc::new(Context {
-                config,
-                outside,
-                store: store.clone(),
-            }),
-            JoinSet::new(),
-        );
+        let context = Arc::new(Context {
+            config,
+            outside,
+            store: store.clone(),
+        });
+        let mut tasks = JoinSet::new();
         if let Some(gossip) = gossip {
             gossip.spawn(&context, &mut tasks);
         }

@@ -119,7 +119,8 @@ impl Quota {
     fn key(&mut self, key: impl Hash, now: Timestamp) -> u64 {
         let period = u128::from(now.as_millis()) / self.period.as_millis();
         if period != self.present {
-            (self.present, self.used) = (period, HashMap::new());
+            self.present = period;
+            self.used = HashMap::new();
         }
         let mut key = self.used.hasher().hash_one(key);
         // A full table forgets nobody and shuts nobody out: newcomers share counts.
@@ -236,7 +237,8 @@ impl Pool {
 
     /// Takes an amount. `None` stands for the proxy, which speaks for everybody.
     pub(crate) fn take(&self, by: Option<Address>, amount: usize) -> Answer<Share> {
-        let (amount, mut taken) = (amount as u64, locked(&self.taken));
+        let amount = amount as u64;
+        let mut taken = locked(&self.taken);
         let own = taken.by_address.get(&by).copied().unwrap_or_default() + amount;
         if taken.total + amount > self.limit.most
             || (by.is_some() && own > self.limit.most / SHARES)
@@ -340,10 +342,8 @@ mod tests {
 
     #[test]
     fn a_full_tally_stops_growing_and_forgets_nobody() {
-        let (mut quota, now) = (
-            Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1)),
-            Timestamp::default(),
-        );
+        let mut quota = Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1));
+        let now = Timestamp::default();
         for key in 0..3 * KEYS_MAX {
             let _ = quota.charge(key, 1, now);
         }
@@ -353,13 +353,11 @@ mod tests {
 
     #[test]
     fn an_address_gets_its_part_of_a_pool_and_the_proxy_all_of_it() {
-        let (pool, one) = (
-            Pool::new(Limit {
-                name: "x",
-                most: 16,
-            }),
-            Some(Address::V4(1)),
-        );
+        let pool = Pool::new(Limit {
+            name: "x",
+            most: 16,
+        });
+        let one = Some(Address::V4(1));
         let held = pool.take(one, 2).unwrap();
         assert!(pool.take(one, 1).is_err() && pool.take(Some(Address::V4(2)), 2).is_ok());
         assert!(pool.take(None, 15).is_err());

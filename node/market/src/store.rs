@@ -134,11 +134,9 @@ impl Store {
 }
 
 fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
-    let (mut batch, mut troubles, mut goes_on) = (
-        Vec::new(),
-        (LogLimiter::default(), LogLimiter::default()),
-        true,
-    );
+    let mut batch = Vec::new();
+    let mut troubles = (LogLimiter::default(), LogLimiter::default());
+    let mut goes_on = true;
     while goes_on && waiting.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
         let mut changes = Vec::new();
         for job in batch.drain(..) {

@@ -111,7 +111,8 @@ impl World {
             metrics: None,
         };
         change(&mut config);
-        let (world, address) = (Arc::clone(self), config.listen);
+        let world = Arc::clone(self);
+        let address = config.listen;
         let mut stall = Stall {
             world,
             config,
@@ -141,7 +142,8 @@ impl Stall {
         let market = Market::start(self.config.clone(), Arc::<World>::clone(&self.world))
             .await
             .unwrap();
-        (self.address, self.market) = (market.address(), Some(market));
+        self.address = market.address();
+        self.market = Some(market);
         let about =
             serde_json::from_value(self.call("GET market", "", b"").await.unwrap()).unwrap();
         locked(&self.world.markets).insert(self.config.url.clone(), about);
@@ -169,15 +171,16 @@ impl Stall {
 
     /// Sends bytes as they are, and returns the whole answer.
     async fn raw(&self, bytes: &[u8]) -> String {
-        let (mut stream, mut answer) =
-            (TcpStream::connect(self.address).await.unwrap(), Vec::new());
+        let mut stream = TcpStream::connect(self.address).await.unwrap();
+        let mut answer = Vec::new();
         let _ = stream.write_all(bytes).await;
         let _ = stream.read_to_end(&mut answer).await;
         String::from_utf8(answer).unwrap()
     }
 
     async fn call(&self, request: &str, headers: &str, body: &[u8]) -> Said {
-        let (line, length) = (request.replacen(' ', " /v1/", 1), body.len());
+        let line = request.replacen(' ', " /v1/", 1);
+        let length = body.len();
         let head = format!(
             "{line} HTTP/1.1\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n"
         );
@@ -277,13 +280,11 @@ impl Stall {
 
     /// All bodies on a board, in its order.
     pub(crate) async fn board(&self, board: &str) -> Vec<Vec<u8>> {
-        let (mut bodies, mut page) = (
-            Vec::new(),
-            BoardPage {
-                more: true,
-                ..BoardPage::default()
-            },
-        );
+        let mut bodies = Vec::new();
+        let mut page = BoardPage {
+            more: true,
+            ..BoardPage::default()
+        };
         while page.more {
             page = self.page(board, &page.next).await;
             bodies.extend(page.items.iter().map(|item| item.bytes().unwrap()));

@@ -20,7 +20,8 @@ pub fn category_name(locale: &Locale, category: &str) -> String {
 
 /// Says what a correction does.
 pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
-    let (name, value) = (&correction.company, correction.value.as_text());
+    let name = &correction.company;
+    let value = correction.value.as_text();
     let value = match correction.what.known() {
         Some(CorrectionKind::Category | CorrectionKind::Payment) => category_name(locale, value),
         Some(CorrectionKind::NoContractAt) => locale.money(

@@ -13,8 +13,10 @@ use crate::Message;
 #[must_use]
 pub fn error_json(failure: &Failure) -> ErrorJson {
     let (message, attempt) = crate::english(Message::new(failure.id, failure.facts.clone().into()));
-    let (facts, table) = (facts(&failure.facts), failure.table.clone());
-    let (code, id) = (failure.code.into(), failure.id.to_owned());
+    let facts = facts(&failure.facts);
+    let table = failure.table.clone();
+    let code = failure.code.into();
+    let id = failure.id.to_owned();
     ErrorJson {
         error: ErrorBody {
             code,

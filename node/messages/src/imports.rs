@@ -102,7 +102,8 @@ pub fn column_name(index: usize, column: &ColumnSample, lang: Lang) -> String {
 
 /// Returns all questions that apply to the table as it is read now.
 pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
-    let (map, messages) = (map_of(table), Messages::of(lang));
+    let map = map_of(table);
+    let messages = Messages::of(lang);
     let question = |topic: Topic| {
         let (options, chosen) = match topic {
             Topic::Out => {
@@ -149,10 +150,8 @@ type Answers = (Vec<(String, String)>, Vec<String>);
 
 /// The columns that could answer a topic, if there is a choice.
 fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Answers> {
-    let (chosen, amount) = (
-        column_of(table, map, topic),
-        column_of(table, map, Topic::Amount),
-    );
+    let chosen = column_of(table, map, topic);
+    let amount = column_of(table, map, Topic::Amount);
     let any = |holds: Holds| {
         table
             .columns
@@ -223,7 +222,8 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
 /// Writes an answer into the map, and clears what depended on the previous answer so that it is
 /// detected again.
 pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
-    let (first, shown) = (answers.first().copied().unwrap_or_default(), map_of(table));
+    let first = answers.first().copied().unwrap_or_default();
+    let shown = map_of(table);
     let is_same = |topic| column_of(table, map, topic) == column_of(table, &shown, topic);
     match topic {
         Topic::Kind if map.word(topic).as_deref() != Some(first) => {
@@ -243,7 +243,8 @@ pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&
                 .iter()
                 .cloned()
                 .partition(|value| answers.contains(&value.as_str()));
-            (map.out, map.r#in) = (Some(out), Some(into));
+            map.out = Some(out);
+            map.r#in = Some(into);
         }
         Topic::Out => {}
         Topic::Signs
@@ -273,7 +274,8 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     } else if is_readings(map) {
         map.values = None;
         if topic == Topic::Direction {
-            (map.out, map.r#in) = (None, None);
+            map.out = None;
+            map.r#in = None;
         }
         return map.set_column(&topic.key(), column);
     } else if index == column_of(table, map, topic) || !is_payments(map) {
@@ -282,8 +284,12 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     match topic {
         Topic::Date => map.days = None,
         Topic::Amount | Topic::Credit | Topic::Direction => {
-            (map.signs, map.credits, map.out, map.r#in, map.unit, map.fee) =
-                (None, None, None, None, None, None);
+            map.signs = None;
+            map.credits = None;
+            map.out = None;
+            map.r#in = None;
+            map.unit = None;
+            map.fee = None;
         }
         _ => {}
     }
@@ -366,7 +372,9 @@ pub fn readings(table: &Understood, lang: Lang) -> Vec<String> {
             Locale::new(lang).amount(&sum.amount),
             plain(&sum.unit)
         );
-        let (from, to, guesses) = (day(&sum.from), day(&sum.to), u64::from(sum.assumed));
+        let from = day(&sum.from);
+        let to = day(&sum.to);
+        let guesses = u64::from(sum.assumed);
         let days = if from == to { 1_u64 } else { 2 };
         messages.text(msg!(
             "table-readings",

@@ -392,7 +392,8 @@ mod tests {
 
     #[test]
     fn days_read_as_people_say_them() {
-        let (english, french) = (locale(Lang::English), locale(Lang::French));
+        let english = locale(Lang::English);
+        let french = locale(Lang::French);
         for (at, en, fr) in [
             (
                 "2027-01-11T08:12:00Z",

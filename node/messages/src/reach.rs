@@ -6,7 +6,8 @@ use allod_protocol::model::address::dial_address;
 #[must_use]
 pub fn place(addresses: &[String]) -> Option<String> {
     let first = addresses.first()?;
-    let (host, port) = (first.split('/').nth(2)?, dial_address(first)?.port);
+    let host = first.split('/').nth(2)?;
+    let port = dial_address(first)?.port;
     Some(if host.contains(':') {
         format!("[{host}]:{port}")
     } else {

@@ -51,7 +51,8 @@ pub fn name_in(fields: &Value) -> String {
 
 /// What to call a record with such fields: its name, or else its kind and id.
 pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
-    let ((kind, id, _), name) = (things::parts(record), name_in(fields));
+    let (kind, id, _) = things::parts(record);
+    let name = name_in(fields);
     let title = match (kind, name.as_str()) {
         ("contact", name) if !name.is_empty() => name.to_owned(),
         (_, name) if things::is_generated(id) => {

@@ -24,11 +24,9 @@ fn list(member: &Value) -> &[Value] {
 
 /// A JSON-LD receipt as text. Its times are in UTC, so that it does not depend on where it is made.
 pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
-    let (messages, process, agreement) = (
-        Messages::of(lang),
-        &receipt["dpv:hasProcess"][0],
-        &receipt["agreement"],
-    );
+    let messages = Messages::of(lang);
+    let process = &receipt["dpv:hasProcess"][0];
+    let agreement = &receipt["agreement"];
     let mut lines = vec![messages.text(msg!("receipt-title", id = receipt_id(receipt)))];
     let line = |id: &str, value: &str| {
         (!value.is_empty()).then(|| format!("{} {}", messages.text(id), plain(value)))

@@ -86,7 +86,8 @@ fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
 #[test]
 fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has() {
     for lang in Lang::iter() {
-        let (messages, used) = (Messages::of(lang), facts_used(lang));
+        let messages = Messages::of(lang);
+        let used = facts_used(lang);
         for (id, facts) in Reason::CASES {
             assert!(messages.has(id), "{lang:?} lacks {id}");
             let unknown: Vec<_> = used[*id]
@@ -123,7 +124,8 @@ fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has()
 
 #[test]
 fn both_catalogues_say_the_same_things_with_the_same_facts() {
-    let (english, french) = (facts_used(Lang::English), facts_used(Lang::French));
+    let english = facts_used(Lang::English);
+    let french = facts_used(Lang::French);
     let only = |one: &BTreeMap<String, _>, other: &BTreeMap<String, _>| {
         one.keys()
             .filter(|key| !other.contains_key(*key))

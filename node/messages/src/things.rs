@@ -622,12 +622,10 @@ mod tests {
     fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
         let locale = Locale::new(Lang::English);
         let value = |text: &str| text_field(text.to_owned());
-        let (street, postcode, city, phone) = (
-            value("8 rue des Glycines"),
-            value("69003"),
-            value("Lyon"),
-            value("06"),
-        );
+        let street = value("8 rue des Glycines");
+        let postcode = value("69003");
+        let city = value("Lyon");
+        let phone = value("06");
         let fields = vec![
             ("contact/me/city", Some(&city)),
             ("contact/me/phone", Some(&phone)),

@@ -35,10 +35,8 @@ pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
 }
 
 fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
-    let (yes, no) = (
-        lang.pick(["yes", "y"], ["oui", "vrai"]),
-        lang.pick(["no", "n"], ["non", "faux"]),
-    );
+    let yes = lang.pick(["yes", "y"], ["oui", "vrai"]);
+    let no = lang.pick(["no", "n"], ["non", "faux"]);
     let text = text.to_lowercase();
     let is = |words: [&str; 2]| words.contains(&text.as_str());
     if is(yes) {

@@ -46,7 +46,8 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
             .into_iter()
             .fold(code_of("") + &code_of("cli"), on_screen);
     let page = code_of("page");
-    let (in_parts, mut faults) = (uses_in_parts(&page), Vec::new());
+    let in_parts = uses_in_parts(&page);
+    let mut faults = Vec::new();
     assert!(
         in_parts.len() > 1_000,
         "only {} messages were found in the page's parts",
@@ -150,7 +151,8 @@ fn product_code(path: &Path) -> String {
     } else {
         String::new()
     };
-    let (mut lines, mut code) = (text.lines(), String::new());
+    let mut lines = text.lines();
+    let mut code = String::new();
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
@@ -238,7 +240,9 @@ fn uses_in_parts(code: &str) -> Vec<Use<'_>> {
 
 /// The texts in an argument that look like ids, except those that it passes to another call.
 fn bare_ids(argument: &str) -> Vec<&str> {
-    let (mut pieces, mut ids, mut depth) = (argument.split('"'), Vec::new(), 0);
+    let mut pieces = argument.split('"');
+    let mut ids = Vec::new();
+    let mut depth = 0;
     while let Some(code) = pieces.next() {
         depth += code.matches('(').count();
         depth = depth.saturating_sub(code.matches(')').count());
@@ -253,8 +257,11 @@ fn bare_ids(argument: &str) -> Vec<&str> {
 
 /// Splits a call's arguments, up to the bracket that closes it.
 fn arguments(rest: &str) -> Vec<&str> {
-    let (mut letters, mut found) = (rest.char_indices(), Vec::new());
-    let (mut start, mut depth, mut is_quoted) = (0, 0, false);
+    let mut letters = rest.char_indices();
+    let mut found = Vec::new();
+    let mut start = 0;
+    let mut depth = 0;
+    let mut is_quoted = false;
     while let Some((at, letter)) = letters.next() {
         match letter {
             '\\' => _ = letters.next(),

@@ -164,8 +164,10 @@ mod tests {
 
     #[test]
     fn an_address_has_a_burst_of_connections_and_then_so_many_a_second() {
-        let (mut addresses, now) = (addresses(), Instant::now());
-        let (busy, other) = (numbered(1), numbered(2));
+        let mut addresses = addresses();
+        let now = Instant::now();
+        let busy = numbered(1);
+        let other = numbered(2);
         for _ in 0..limits::ADDRESS_CONNECTIONS_BURST {
             assert!(addresses.admit(busy, now));
         }
@@ -188,8 +190,10 @@ mod tests {
 
     #[test]
     fn an_address_that_was_fined_waits_and_others_do_not() {
-        let (mut addresses, now) = (addresses(), Instant::now());
-        let (bad, good) = (numbered(1), numbered(2));
+        let mut addresses = addresses();
+        let now = Instant::now();
+        let bad = numbered(1);
+        let good = numbered(2);
         assert!(addresses.admit(bad, now));
         addresses.fine(bad, now);
         assert!(!addresses.admit(bad, now) && addresses.admit(good, now));
@@ -206,7 +210,8 @@ mod tests {
 
     #[test]
     fn strangers_from_everywhere_have_a_pace_together() {
-        let (mut addresses, now) = (addresses(), Instant::now());
+        let mut addresses = addresses();
+        let now = Instant::now();
         for number in 0..limits::NEWCOMERS_BURST as usize {
             assert!(addresses.admit(numbered(number), now));
         }
@@ -223,7 +228,8 @@ mod tests {
 
     #[test]
     fn the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay() {
-        let (mut addresses, now) = (addresses(), Instant::now());
+        let mut addresses = addresses();
+        let now = Instant::now();
         addresses.fine(numbered(0), now);
         for number in 1..limits::ADDRESSES_KNOWN * 2 {
             addresses.together.refund();

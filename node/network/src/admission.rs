@@ -228,7 +228,8 @@ impl Admission {
             return Ok(());
         }
         let of = |role| self.strangers(|one| one.role == role);
-        let (theirs, ours) = (of(Endpoint::Listener), of(Endpoint::Dialer));
+        let theirs = of(Endpoint::Listener);
+        let ours = of(Endpoint::Dialer);
         match role {
             Endpoint::Listener => {
                 free(theirs, self.seats.strangers_in, Full::StrangersIn)?;

@@ -352,22 +352,19 @@ mod tests {
     #[tokio::test]
     async fn strangers_starve_neither_a_stranger_that_says_hello_nor_a_proven_peer() {
         let root = FrameCodec::new(BOUNDS);
-        let (greedy, polite, proven) = (
-            Standing::stranger(10),
-            Standing::stranger(10),
-            Standing::stranger(10),
-        );
+        let greedy = Standing::stranger(10);
+        let polite = Standing::stranger(10);
+        let proven = Standing::stranger(10);
         proven.set_proven();
-        let (a, b, c) = (
-            codec(&root, &greedy),
-            codec(&root, &polite),
-            codec(&root, &proven),
-        );
+        let a = codec(&root, &greedy);
+        let b = codec(&root, &polite);
+        let c = codec(&root, &proven);
         let held = read(&a, &announced(50, 50)).await.unwrap();
         let own = read(&a, &announced(10, 10)).await.unwrap();
         let tomorrow = std::time::Duration::from_millis(20);
         let waits = |codec: &FrameCodec, size: u32| {
-            let (codec, bytes) = (codec.clone(), announced(size, size as usize));
+            let codec = codec.clone();
+            let bytes = announced(size, size as usize);
             async move {
                 tokio::time::timeout(tomorrow, read(&codec, &bytes))
                     .await
@@ -424,10 +421,8 @@ mod tests {
     async fn one_proven_peer_holds_two_long_frames_although_more_would_fit() {
         let standing = Standing::stranger(10);
         standing.set_proven();
-        let (codec, long) = (
-            codec(&FrameCodec::new(BOUNDS), &standing),
-            announced(11, 11),
-        );
+        let codec = codec(&FrameCodec::new(BOUNDS), &standing);
+        let long = announced(11, 11);
         let held = [
             read(&codec, &long).await.unwrap(),
             read(&codec, &long).await.unwrap(),

@@ -228,7 +228,8 @@ impl Dialling {
     /// can't be cancelled.
     pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
-            let (under_way, patience) = (std::mem::take(&mut attempt.under_way), attempt.patience);
+            let under_way = std::mem::take(&mut attempt.under_way);
+            let patience = attempt.patience;
             *attempt = Attempt {
                 under_way,
                 patience,
@@ -286,7 +287,8 @@ impl Dialling {
 
     /// Takes the next address that is due.
     pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
-        let (under_way, beside) = (self.by_connection.len(), self.places_beside());
+        let under_way = self.by_connection.len();
+        let beside = self.places_beside();
         let is_ready =
             |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
         let ready = self
@@ -305,7 +307,8 @@ impl Dialling {
     /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends
     /// sooner.
     pub(super) fn next_at(&self) -> Option<Instant> {
-        let (under_way, beside) = (self.by_connection.len(), self.places_beside());
+        let under_way = self.by_connection.len();
+        let beside = self.places_beside();
         let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
         let looking_up = self
             .attempts
@@ -364,7 +367,8 @@ impl Dialling {
         }
         attempt.next_at = now;
         attempt.start_over_if_stalled(now);
-        let (over, won) = (attempt.is_over(), attempt.won);
+        let over = attempt.is_over();
+        let won = attempt.won;
         if over {
             self.attempts.remove(&outbound_id);
         }
@@ -422,7 +426,8 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
 /// address.
 fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
-    let (host, ip) = (parts.next()?, reach::ip(address)?);
+    let host = parts.next()?;
+    let ip = reach::ip(address)?;
     let transport = parts.next()?;
     let bare = Multiaddr::empty().with(host).with(transport.clone());
     let (rank, port, bare) = match transport {
@@ -484,7 +489,8 @@ mod tests {
 
     #[test]
     fn a_name_leads_only_where_its_address_may_lead() {
-        let (now, outbound_id) = (Instant::now(), OutboundId(1));
+        let now = Instant::now();
+        let outbound_id = OutboundId(1);
         for (ip, we_are_local, is_dialled) in [
             ("192.0.2.1", false, true),
             ("127.0.0.1", false, false),
@@ -514,7 +520,8 @@ mod tests {
 
     #[test]
     fn many_addresses_of_one_family_leave_room_for_the_other() {
-        let (mut dialling, now) = (Dialling::default(), Instant::now());
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
         dialling
             .begin(OutboundId(1), &strings(&[NAME, TCP]), false, now)
             .unwrap();
@@ -535,7 +542,9 @@ mod tests {
 
     #[test]
     fn a_name_that_comes_first_is_dialled_first() {
-        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
+        let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[NAME, TCP]), false, now)
             .unwrap();
@@ -549,12 +558,14 @@ mod tests {
 
     #[test]
     fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
-        let (mut dialling, start, outbound_id) =
-            (Dialling::default(), Instant::now(), OutboundId(1));
+        let mut dialling = Dialling::default();
+        let start = Instant::now();
+        let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[NAME, TCP]), false, start)
             .unwrap();
-        let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
+        let now = start + limits::DIAL_STAGGER;
+        let connection = ConnectionId::new_unchecked(1);
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         dialling.started(outbound_id, connection, now);
         assert_eq!(
@@ -573,7 +584,9 @@ mod tests {
 
     #[test]
     fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
-        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
+        let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[TCP, NAME]), true, now)
             .unwrap();
@@ -612,7 +625,9 @@ mod tests {
 
     #[test]
     fn the_second_address_waits_its_turn_and_comes_at_once_after_a_failure() {
-        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
+        let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
             .unwrap();
@@ -641,7 +656,9 @@ mod tests {
 
     #[test]
     fn the_first_connection_wins_and_a_slower_one_is_too_late() {
-        let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
+        let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
             .unwrap();
@@ -666,7 +683,8 @@ mod tests {
 
     #[test]
     fn many_addresses_of_dead_peers_hold_up_no_other_and_none_is_lost() {
-        let (mut dialling, mut now) = (Dialling::default(), Instant::now());
+        let mut dialling = Dialling::default();
+        let mut now = Instant::now();
         let many: Vec<String> = (1..=limits::DIAL_ADDRESSES)
             .map(|port| format!("/ip4/192.0.2.1/tcp/{port}"))
             .collect();
@@ -721,7 +739,8 @@ mod tests {
 
     #[test]
     fn where_quic_gets_no_answer_each_of_many_peers_is_soon_tried_over_tcp() {
-        let (mut dialling, start) = (Dialling::default(), Instant::now());
+        let mut dialling = Dialling::default();
+        let start = Instant::now();
         let peers = limits::PENDING_OUT / 2;
         for outbound_id in 0..peers as u64 {
             dialling
@@ -747,7 +766,8 @@ mod tests {
 
     #[test]
     fn attempts_have_a_limit_and_an_outbound_call_is_tried_once_at_a_time() {
-        let (mut dialling, now) = (Dialling::default(), Instant::now());
+        let mut dialling = Dialling::default();
+        let now = Instant::now();
         for id in 0..limits::PENDING_OUT as u64 {
             dialling
                 .begin(OutboundId(id), &strings(&[TCP]), false, now)

@@ -314,10 +314,8 @@ impl SwarmLoop {
 
     /// Returns a predicate for whether a dial of some addresses may lead to this machine.
     fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
-        let (always, expected) = (
-            self.is_local() || self.routes.lead_nowhere(),
-            self.expected.clone(),
-        );
+        let always = self.is_local() || self.routes.lead_nowhere();
+        let expected = self.expected.clone();
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
     }
 
@@ -597,7 +595,8 @@ mod tests {
 
     #[tokio::test]
     async fn only_a_node_that_no_other_machine_reaches_lets_peers_send_it_to_its_own() {
-        let (here, everywhere) = ("/ip4/127.0.0.1/tcp/0", "/ip4/0.0.0.0/tcp/0");
+        let here = "/ip4/127.0.0.1/tcp/0";
+        let everywhere = "/ip4/0.0.0.0/tcp/0";
         for (listen, dials_itself) in [
             (vec![], true),
             (vec![here], true),

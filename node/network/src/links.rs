@@ -137,7 +137,8 @@ mod tests {
 
     #[test]
     fn only_strangers_without_a_request_are_idle() {
-        let (mut links, start) = (Links::default(), Instant::now());
+        let mut links = Links::default();
+        let start = Instant::now();
         let peers = [(); 4].map(|()| PeerId::random());
         for peer in &peers {
             links.add(*peer, true, start);
@@ -157,7 +158,8 @@ mod tests {
 
     #[test]
     fn a_number_is_never_used_twice() {
-        let (mut links, peer) = (Links::default(), PeerId::random());
+        let mut links = Links::default();
+        let peer = PeerId::random();
         let first = links.add(peer, true, Instant::now());
         assert!(links.remove(&peer).is_some() && links.of_link(first).is_none());
         assert_ne!(links.add(peer, true, Instant::now()), first);
@@ -165,7 +167,9 @@ mod tests {
 
     #[test]
     fn a_silenced_peer_is_heard_again_when_its_time_is_over() {
-        let (mut links, start, peer) = (Links::default(), Instant::now(), PeerId::random());
+        let mut links = Links::default();
+        let start = Instant::now();
+        let peer = PeerId::random();
         links.add(peer, true, start);
         links.of_peer(&peer).unwrap().silent_until = Some(start + limits::FLOOD_SILENCE);
         assert!(links.need_a_sweep());

@@ -67,7 +67,8 @@ impl Names {
 /// Within a family the order is random. A name may stand for several nodes, and a resolver would
 /// always put the same one first, also if that one is busy or does not know us.
 fn shuffled(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
-    let (mut all, order) = (Vec::from_iter(found), RandomState::new());
+    let mut all = Vec::from_iter(found);
+    let order = RandomState::new();
     let first = all.first().map(IpAddr::is_ipv4);
     all.sort_by_cached_key(|address| (Some(address.is_ipv4()) != first, order.hash_one(address)));
     all.dedup();

@@ -325,10 +325,8 @@ mod tests {
 
     #[test]
     fn a_public_address_in_our_own_network_is_a_neighbour() {
-        let (ip, netmask) = (
-            "2a01:e0a:1:200::5".parse().unwrap(),
-            Ipv6Addr::from_bits(u128::MAX),
-        );
+        let ip = "2a01:e0a:1:200::5".parse().unwrap();
+        let netmask = Ipv6Addr::from_bits(u128::MAX);
         let own = IfAddr::V6(if_addrs::Ifv6Addr {
             ip,
             netmask,

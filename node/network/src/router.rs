@@ -56,7 +56,8 @@ pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
     let asked = async {
         let outer = outer_host(router.get_external_ip().await)?;
         let inner = source_for(router.addr.ip()).ok_or(RouterError::NotListening)?;
-        let (mut forwarded, mut failure) = (Vec::new(), RouterError::NotListening);
+        let mut forwarded = Vec::new();
+        let mut failure = RouterError::NotListening;
         for own in at_host(listening, inner) {
             match add(&router, &own, inner).await {
                 Ok(()) => forwarded.push(multiaddr(&DialAddress {

@@ -132,7 +132,8 @@ mod tests {
             let Some(send_back_addr) = self.get_mut().0.pop_front() else {
                 return Poll::Pending;
             };
-            let (listener_id, local_addr) = (ListenerId::next(), Multiaddr::empty());
+            let listener_id = ListenerId::next();
+            let local_addr = Multiaddr::empty();
             Poll::Ready(TransportEvent::Incoming {
                 listener_id,
                 upgrade: ready(Ok(())),

@@ -101,7 +101,8 @@ async fn one(context: PageContext, id: String) -> PageResult {
 /// Shows an ask. If its form comes back with a mistake, it is filled in as it was `sent`.
 async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
-    let (ask, peer) = (&detail.ask, &detail.ask.peer);
+    let ask = &detail.ask;
+    let peer = &detail.ask.peer;
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     if ask.state != AskState::Open {
@@ -198,7 +199,8 @@ fn item(
     (thing, needed): (&Thing, bool),
     sent: Option<&FormData>,
 ) -> Markup {
-    let (ask, peer) = (&detail.ask, &detail.ask.peer);
+    let ask = &detail.ask;
+    let peer = &detail.ask.peer;
     let missing = Vec::from_iter(
         thing
             .selectors
@@ -264,7 +266,8 @@ fn similar<'v>(detail: &'v AskDetailJson, mine: &'v [FieldJson], field: &str) ->
 }
 
 fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
-    let (peer, asked) = (&ask.peer, time(&ask.until));
+    let peer = &ask.peer;
+    let asked = time(&ask.until);
     let shorter = locale().day_ahead(SHORTER_DAYS).to_string();
     let shorter_at = locale().end_of_day(&shorter).and_then(|end| time(&end));
     let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
@@ -385,7 +388,8 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
     } else {
         None
     };
-    let (peer, things) = (&ask.peer, marked(mention_own(&selectors)));
+    let peer = &ask.peer;
+    let things = marked(mention_own(&selectors));
     let said = html! {
         (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
         @if let Some(progress) = undelivered { " " (progress.of_change(peer)) }

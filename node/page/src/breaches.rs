@@ -34,10 +34,8 @@ fn things(breach: &BreachJson) -> Markup {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListBreaches::new()).await?;
     let item = |breach: &BreachJson| {
-        let (title, path) = (
-            msg!("page-leak-title", peer = &breach.peer),
-            format!("/leaks/{}", breach.breach),
-        );
+        let title = msg!("page-leak-title", peer = &breach.peer);
+        let path = format!("/leaks/{}", breach.breach);
         Item::new(Rank::Breach, title.clone(), &path, things(breach))
             .action(path, "page-leak-see")
             .cause(breach.at)

@@ -241,7 +241,8 @@ impl Features for Computer {
             let agents = context.items(ListAgents::new()).await?;
             let assistants = assistants::section(context, &agents).await?;
             let mut others = companies::without_allod(context).await?;
-            let (known, sought) = (others.len(), key(&searched.to_lowercase()));
+            let known = others.len();
+            let sought = key(&searched.to_lowercase());
             others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
             let requests = if others.is_empty() {
                 Vec::new()
@@ -266,10 +267,8 @@ impl Features for Computer {
         peer: &'c PeerJson,
     ) -> Added<'c, CompanySections> {
         Box::pin(async move {
-            let (entry, is_company) = (
-                companies::read(context, &peer.id).await?,
-                peer.kind.is(NodeKind::Vendor),
-            );
+            let entry = companies::read(context, &peer.id).await?;
+            let is_company = peer.kind.is(NodeKind::Vendor);
             let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
             let mut sections = companies::one::connected(context, entry).await?;
             if may_offer {

@@ -60,7 +60,8 @@ async fn list(context: PageContext) -> PageResult {
 }
 
 fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
-    let (peer, is_blocked) = (&device.device, device.state == LinkState::Blocked);
+    let peer = &device.device;
+    let is_blocked = device.state == LinkState::Blocked;
     html! {
         section.part {
             h2 { (bdi(peer)) }
@@ -90,7 +91,8 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
 
 fn loans(device: &DeviceJson) -> Markup {
     let line = |loan: &allod_api::DeviceLoanJson| {
-        let (things, until) = (mention(&loan.selectors), locale().until(time(&loan.until)));
+        let things = mention(&loan.selectors);
+        let until = locale().until(time(&loan.until));
         html! {
             @if loan.taken_back {
                 p { (msg!("devices-loan-taken-back", peer = &loan.peer, things = mention_own(&loan.selectors))) }
@@ -235,10 +237,8 @@ async fn block(context: PageContext, sent: FormData) -> PageResult {
 
 /// Renders a new value beside the one that it would replace.
 fn difference(detail: &DeviceDetailJson) -> Markup {
-    let (label, value) = (
-        selector_label(&locale(), &detail.path),
-        html! { span.yours { (bdi(&detail.value)) } },
-    );
+    let label = selector_label(&locale(), &detail.path);
+    let value = html! { span.yours { (bdi(&detail.value)) } };
     match &detail.ours {
         Some(ours) => say(msg!("devices-page-changed", label, value, ours)),
         None => say(msg!("devices-page-added", label, value)),

@@ -93,7 +93,8 @@ async fn question(context: PageContext, named: String) -> PageResult {
     } else {
         "page-gifts-if-yes"
     };
-    let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
+    let may_accept = !gift.accepted && !gift.is_reserved();
+    let may_refuse = !gift.refused;
     context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
         div.top {

@@ -52,7 +52,8 @@ pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
 }
 
 async fn confirm(context: PageContext, asked: FormData) -> PageResult {
-    let (peer, what) = (asked.one("from"), asked.all("what"));
+    let peer = asked.one("from");
+    let what = asked.all("what");
     let lent = Lent::to(&context, peer).await?;
     let values = values(&context, &lent).await?;
     let context = context.about(peer).await;
@@ -62,7 +63,8 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         .iter()
         .map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
-    let (taken, kept) = (gather(&locale(), taken), gather(&locale(), kept));
+    let taken = gather(&locale(), taken);
+    let kept = gather(&locale(), kept);
     let has_unlisted =
         what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
     if taken.is_empty() && !has_unlisted {
@@ -116,7 +118,8 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
-    let (peer, what) = (sent.one("from"), sent.all("what"));
+    let peer = sent.one("from");
+    let what = sent.all("what");
     let answer = context
         .call_or_back(RevokePeer::new(peer).selectors(what), company_path(peer))
         .await?;
@@ -139,7 +142,8 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
 /// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the
 /// peer.
 async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
-    let (peer, what) = (asked.one("from"), asked.all("what"));
+    let peer = asked.one("from");
+    let what = asked.all("what");
     let mut grants = Vec::new();
     for id in asked.all("grant") {
         grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);

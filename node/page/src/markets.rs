@@ -237,7 +237,9 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         .split([',', ' '])
         .filter(|area| !area.is_empty())
         .collect();
-    let (market, sells, proxy) = (sent.one("market"), sent.all("sells"), sent.some("proxy"));
+    let market = sent.one("market");
+    let sells = sent.all("sells");
+    let proxy = sent.some("proxy");
     if let Err(error) = context
         .try_call(
             AddMarket::new(market)

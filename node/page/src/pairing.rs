@@ -277,10 +277,8 @@ pub async fn markets_question(
     aim: Aim<'_>,
     markets: &[&str],
 ) -> PageResult {
-    let (title, (before, back_to)) = (
-        msg!("page-markets-accept-title", count = markets.len()),
-        beginning(aim == Aim::Device),
-    );
+    let title = msg!("page-markets-accept-title", count = markets.len());
+    let (before, back_to) = beginning(aim == Aim::Device);
     context.question(Tab::Companies, &title).show(html! {
         (back(back_to, before))
         (headline(title))
@@ -460,7 +458,8 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     if view.stage != PairingState::Open {
         return Ok(go(format!("/connect/{id}")));
     }
-    let (invitation, (title, back_to)) = (&invited.invitation, beginning(invited.device));
+    let invitation = &invited.invitation;
+    let (title, back_to) = beginning(invited.device);
     let time = locale().clock(invited.expires.0);
     let (how, name) = match invited.device {
         true => (
@@ -677,7 +676,8 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
             .show(content);
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
-    let (known, wanted) = (view.peer.as_text(), sent.one("name"));
+    let known = view.peer.as_text();
+    let wanted = sent.one("name");
     // A refused name does not stop the pairing: it can be changed on the company's page.
     let is_renamed = wanted != known
         && context

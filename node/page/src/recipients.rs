@@ -54,7 +54,9 @@ pub fn reached<'g>(
             section.note #recipients {
                 (subheading("recipients-title"))
                 @for one in &all {
-                    @let (name, site, rest) = (&one.name, &one.site, one.unreported());
+                    @let name = &one.name;
+                    @let site = &one.site;
+                    @let rest = one.unreported();
                     p {
                         @if !one.passed.is_empty() {
                             @let things = things(&one.passed);

@@ -98,7 +98,8 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
 
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
 fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
-    let (what, terms) = (&rule.what, texts(&rule.purposes));
+    let what = &rule.what;
+    let terms = texts(&rule.purposes);
     let things = if what.is_empty() {
         say("page-rules-something")
     } else {
@@ -115,7 +116,9 @@ fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
 
 fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
     let line = |rule: &&RuleJson| {
-        let (name, lends, day) = (name(rule, bdi), &rule.selectors, rule.last);
+        let name = name(rule, bdi);
+        let lends = &rule.selectors;
+        let day = rule.last;
         html! {
             div.row {
                 h3.name { (self::name(rule, mentioned)) }
@@ -220,8 +223,10 @@ async fn keep(context: PageContext, id: String) -> PageResult {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let loans = reader.items(ListRuleLoans::new()).await?;
     let item = |loan: &RuleLoanJson| {
-        let (peer, grant) = (&loan.peer, &loan.grant);
-        let (things, day) = (mention(&loan.selectors), loan.at);
+        let peer = &loan.peer;
+        let grant = &loan.grant;
+        let things = mention(&loan.selectors);
+        let day = loan.at;
         let line = msg!(
             "page-rules-lent-what",
             things,

@@ -359,7 +359,8 @@ impl Page {
         if self.host().is_demo() {
             return false;
         }
-        let (home, wanted) = (self.home().to_owned(), passphrase.is_some());
+        let home = self.home().to_owned();
+        let wanted = passphrase.is_some();
         let done =
             spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
                 .await
@@ -372,7 +373,8 @@ impl Page {
     /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it
     /// succeeded.
     pub(crate) async fn open_by_keyring(&self) -> bool {
-        let (home, chosen) = (self.home().to_owned(), self.uses_keyring());
+        let home = self.home().to_owned();
+        let chosen = self.uses_keyring();
         let Ok(Some(passphrase)) =
             spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await
         else {

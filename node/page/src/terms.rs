@@ -246,7 +246,8 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn propose(context: PageContext, sent: FormData) -> PageResult {
-    let (who, terms) = (sent.one("who"), sent.one("terms"));
+    let who = sent.one("who");
+    let terms = sent.one("terms");
     match context.try_call(ProposeTerms::new(who, terms)).await {
         Ok(answer) => Ok(go(path(&answer.proposal))),
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {

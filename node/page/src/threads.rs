@@ -51,7 +51,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .call(ListThreads::new().awaiting(true).limit(LINES))
         .await?;
     if locale().for_company {
-        let (count, newest) = (items.len(), items.first().map(|thread| thread.at));
+        let count = items.len();
+        let newest = items.first().map(|thread| thread.at);
         let title = if next.is_some() {
             msg!("threads-await-more", count)
         } else {
@@ -65,7 +66,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         return Ok(Vec::from_iter(newest.map(item)));
     }
     let item = |thread: &ThreadJson| {
-        let (title, here) = (msg!("threads-wrote", peer = &thread.peer), path(&thread.id));
+        let title = msg!("threads-wrote", peer = &thread.peer);
+        let here = path(&thread.id);
         let item = Item::new(Rank::Waits, title, &here, when(&locale(), thread.at))
             .cause(thread.at)
             .lasting();
@@ -125,7 +127,8 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
                 .after(context.query.some("after")),
         )
         .await?;
-    let (here, name) = (path(&peer.id), &peer.peer);
+    let here = path(&peer.id);
+    let name = &peer.peer;
     let above = if context.is_company() {
         customer_path(&peer.id)
     } else {

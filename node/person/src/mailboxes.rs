@@ -119,7 +119,8 @@ pub async fn report(
     state: MailboxState,
     mails: Option<u64>,
 ) -> Reply<()> {
-    let (revision, now) = (mailbox.revision, api.now());
+    let revision = mailbox.revision;
+    let now = api.now();
     let change = move |row: &mut Mailboxes| {
         let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else {
             return;
@@ -131,7 +132,8 @@ pub async fn report(
         if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
             one.last = Some(now);
         }
-        (one.state, one.mails) = (state, mails);
+        one.state = state;
+        one.mails = mails;
     };
     api.change_row(change).await.map(drop)
 }
@@ -155,7 +157,8 @@ pub fn failure(account: &Account, service: Service, error: Error) -> Failure {
         .as_ref()
         .filter(|_| service == Service::Smtp)
         .unwrap_or(&account.imap);
-    let (mailbox, host) = (account.address.clone(), server.host.clone());
+    let mailbox = account.address.clone();
+    let host = server.host.clone();
     Failure::from(match error {
         Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
         Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },

@@ -38,12 +38,11 @@ pub fn routes() -> Routes {
 }
 
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
-    let (limit, skip) = (page(request.limit, None)?.limit, request.after.unwrap_or(0));
+    let limit = page(request.limit, None)?.limit;
+    let skip = request.after.unwrap_or(0);
     let books = books(&api).await?;
-    let (records, filter) = (
-        std::mem::take(&mut request.record),
-        filter(&api, &books, request).await?,
-    );
+    let records = std::mem::take(&mut request.record);
+    let filter = filter(&api, &books, request).await?;
     let list = move |index: &mut Index| {
         let (mut lines, mut totals) = if records.is_empty() {
             (

@@ -124,7 +124,8 @@ fn call<T: Send + 'static>(
     begin: impl FnOnce(&Shell, JsValue) -> Promise,
     read: fn(JsValue) -> Option<T>,
 ) -> BoxFuture<'static, Option<T>> {
-    let ((mut done, outcome), controller) = (oneshot::channel(), AbortController::new());
+    let (mut done, outcome) = oneshot::channel();
+    let controller = AbortController::new();
     let promise = JsFuture::from(begin(&shell(), controller.signal()));
     spawn_local(async move {
         tokio::select! {

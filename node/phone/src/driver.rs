@@ -130,8 +130,8 @@ impl Driver {
                     return Ok(());
                 }
             };
-        let ((courier, errands), (events_in, mut events)) =
-            (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
+        let (courier, errands) = mpsc::unbounded_channel();
+        let (events_in, mut events) = mpsc::channel(EVENTS_WAITING);
         BROWSER.spawn(Box::pin(courier::serve(
             BROWSER,
             self.markets.clone(),

@@ -70,7 +70,9 @@ pub struct Home {
 impl Home {
     /// Reads all that is stored. Returns `None` if that is nothing.
     pub fn read(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
-        let (mut batch, mut settings, mut vault) = (Batch::new(), None, None);
+        let mut batch = Batch::new();
+        let mut settings = None;
+        let mut vault = None;
         for (key, value) in rows {
             match key.first() {
                 _ if key == SETTINGS => settings = Some(value),
@@ -136,7 +138,8 @@ impl Home {
         &self,
         change: impl FnOnce(&mut Settings),
     ) -> BoxFuture<'static, Result<(), StoreFault>> {
-        let (mut settings, mut batch) = (locked(&self.settings), Batch::new());
+        let mut settings = locked(&self.settings);
+        let mut batch = Batch::new();
         change(&mut settings);
         settings.put(&mut batch);
         browser::commit(&batch)
@@ -147,7 +150,8 @@ impl Home {
     }
 
     pub async fn replace_vault(&self, vault: &Vault) -> Result<(), StoreFault> {
-        let (bytes, mut batch) = (vault.to_bytes(&mut rng()), Batch::new());
+        let bytes = vault.to_bytes(&mut rng());
+        let mut batch = Batch::new();
         batch.put(VAULT.to_vec(), bytes.to_vec());
         browser::commit(&batch)
             .await

@@ -156,7 +156,8 @@ impl Host for App {
     }
 
     fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
-        let (mut session, now) = (locked(&self.session), time_text::now());
+        let mut session = locked(&self.session);
+        let now = time_text::now();
         // A clock that is set back must not wake a session.
         let is_idle = now.since(session.tapped).max(session.tapped.since(now)) > IDLE_MAX;
         session.is_asleep = (session.is_asleep || is_idle) && self.is_protected();
@@ -182,7 +183,8 @@ impl Host for App {
 
     fn wake(&self, _: &HeaderMap) {
         let mut session = locked(&self.session);
-        (session.tapped, session.is_asleep) = (time_text::now(), false);
+        session.tapped = time_text::now();
+        session.is_asleep = false;
     }
 
     fn forget(&self) {

@@ -94,10 +94,8 @@ pub async fn request(
             &value.to_str().unwrap_or_default().into(),
         )
     };
-    let (headers, body) = (
-        Array::from_iter(head.headers.iter().map(header)),
-        to_bytes(body, usize::MAX).await?,
-    );
+    let headers = Array::from_iter(head.headers.iter().map(header));
+    let body = to_bytes(body, usize::MAX).await?;
     Ok(Array::of3(
         &JsValue::from(head.status.as_u16()),
         &headers,

@@ -84,12 +84,11 @@ pub fn wake() {
 
 /// Starts the node of a home, still locked, and connects the page with it.
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
-    let (event_buffer, markets) = (
-        Arc::new(EventBuffer::new(letters())),
-        Clients::new(BROWSER, Lease::default()),
-    );
-    let ((orders, waiting), began, settings) =
-        (mpsc::channel(ORDERS_MAX), Instant::now(), home.settings());
+    let event_buffer = Arc::new(EventBuffer::new(letters()));
+    let markets = Clients::new(BROWSER, Lease::default());
+    let (orders, waiting) = mpsc::channel(ORDERS_MAX);
+    let began = Instant::now();
+    let settings = home.settings();
     let driver = Driver {
         home: home.clone(),
         store,

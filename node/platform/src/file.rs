@@ -180,7 +180,8 @@ mod tests {
 
     #[test]
     fn bytes_are_read_and_written_at_their_offsets() {
-        let (file, mut bytes) = (tempfile::tempfile().unwrap(), [0; 4]);
+        let file = tempfile::tempfile().unwrap();
+        let mut bytes = [0; 4];
         file.write_all_at(b"tail", 4)
             .and_then(|()| file.write_all_at(b"head", 0))
             .unwrap();

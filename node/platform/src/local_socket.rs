@@ -97,7 +97,8 @@ mod tests {
     use crate::home::own_user;
 
     async fn talk(listener: &Listener, mut client: Stream) {
-        let (mut server, mut heard) = (listener.accept().await.unwrap(), String::new());
+        let mut server = listener.accept().await.unwrap();
+        let mut heard = String::new();
         assert_eq!(
             [peer_user(&server), peer_user(&client)],
             [Some(own_user()), Some(own_user())]
@@ -111,7 +112,8 @@ mod tests {
     #[tokio::test]
     async fn both_ends_know_each_other_and_a_socket_that_was_left_behind_answers_nobody() {
         let home = tempfile::tempdir().unwrap();
-        let (path, left) = (home.path().join("control.sock"), home.path().join("left"));
+        let path = home.path().join("control.sock");
+        let left = home.path().join("left");
         let listener = Listener::bind(&path).unwrap();
         for _ in 0..2 {
             talk(&listener, connect(&path).await.unwrap()).await;

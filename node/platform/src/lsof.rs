@@ -77,15 +77,12 @@ mod tests {
             std::path::Path::new(PROGRAM).exists(),
             "this test needs lsof"
         );
-        let (listener, written) = (
-            TcpListener::bind("127.0.0.1:0").unwrap(),
-            tempfile::tempfile().unwrap(),
-        );
-        let (call, read) = (
-            TcpStream::connect(listener.local_addr().unwrap()).unwrap(),
-            File::open(PROGRAM).unwrap(),
-        );
-        let (from, to) = (call.local_addr().unwrap(), call.peer_addr().unwrap());
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let written = tempfile::tempfile().unwrap();
+        let call = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
+        let read = File::open(PROGRAM).unwrap();
+        let from = call.local_addr().unwrap();
+        let to = call.peer_addr().unwrap();
         let [is_written, is_read] =
             [&written, &read].map(|file| file.metadata().map(|it| (it.dev(), it.ino())).unwrap());
         let mut command = Command::new("sleep");
@@ -96,7 +93,8 @@ mod tests {
             .stderr(read)
             .spawn()
             .unwrap();
-        let (files, is_connected) = (written_files(), has_connection(from, to));
+        let files = written_files();
+        let is_connected = has_connection(from, to);
         let is_mistaken = has_connection(SocketAddr::new([127, 0, 0, 2].into(), from.port()), to);
         program.kill().and_then(|()| program.wait()).unwrap();
         assert!(is_connected && !is_mistaken);

@@ -102,7 +102,8 @@ pub fn open(path: &Path, rights: u32) -> io::Result<File> {
 
 /// The number of the volume and the number of the file that a path leads to.
 pub fn identity(path: &Path) -> io::Result<(u32, u64)> {
-    let (file, mut about) = (open(path, 0)?, BY_HANDLE_FILE_INFORMATION::default());
+    let file = open(path, 0)?;
+    let mut about = BY_HANDLE_FILE_INFORMATION::default();
     // SAFETY: the handle is open, and `about` outlives the call.
     check(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut about) })?;
     Ok((
@@ -129,11 +130,11 @@ pub fn own_sid() -> &'static str {
 /// The SID of the user as whom a process runs.
 pub fn user_of(process: HANDLE) -> io::Result<String> {
     // The SID follows the structure, and has at most 68 bytes.
-    let (token, mut buffer, mut length) = (token(process, TOKEN_QUERY)?, [0_u64; 16], 0);
-    let (at, size) = (
-        buffer.as_mut_ptr().cast::<c_void>(),
-        size_of_val(&buffer) as u32,
-    );
+    let token = token(process, TOKEN_QUERY)?;
+    let mut buffer = [0_u64; 16];
+    let mut length = 0;
+    let at = buffer.as_mut_ptr().cast::<c_void>();
+    let size = size_of_val(&buffer) as u32;
     // SAFETY: the buffer is aligned for a `TOKEN_USER` and has this size. After a success it holds
     // one.
     unsafe {
@@ -173,7 +174,8 @@ pub struct Descriptor(*mut c_void);
 impl Descriptor {
     /// Parses the Security Descriptor Definition Language.
     pub fn parse(sddl: &str) -> io::Result<Self> {
-        let (text, mut made) = (wide(sddl), null_mut());
+        let text = wide(sddl);
+        let mut made = null_mut();
         let convert = ConvertStringSecurityDescriptorToSecurityDescriptorW;
         // SAFETY: the text has a final zero, and both it and `made` outlive the call.
         check(unsafe { convert(text.as_ptr(), SDDL_REVISION_1, &raw mut made, null_mut()) })
@@ -193,11 +195,10 @@ impl Descriptor {
 
     /// That of a file, a directory or a pipe that is open with `READ_CONTROL`.
     pub fn of(object: &(impl AsRawHandle + ?Sized)) -> io::Result<Self> {
-        let (handle, mut found) = (object.as_raw_handle(), null_mut());
-        let (parts, none) = (
-            OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION,
-            null_mut::<c_void>(),
-        );
+        let handle = object.as_raw_handle();
+        let mut found = null_mut();
+        let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
+        let none = null_mut::<c_void>();
         // SAFETY: the handle is open. The four optional results are null, and `found` outlives the
         // call.
         check_code(unsafe {
@@ -216,7 +217,8 @@ impl Descriptor {
     }
 
     pub fn owner(&self) -> io::Result<String> {
-        let (mut owner, mut is_default) = (null_mut(), 0);
+        let mut owner = null_mut();
+        let mut is_default = 0;
         // SAFETY: the owner is null or lies within the descriptor.
         unsafe {
             check(GetSecurityDescriptorOwner(
@@ -231,7 +233,8 @@ impl Descriptor {
     /// Each user or group that is given rights, with those rights. What is denied is not
     /// subtracted.
     pub fn allowed(&self) -> io::Result<Vec<(String, u32)>> {
-        let (list, mut allowed) = (self.list()?, Vec::new());
+        let list = self.list()?;
+        let mut allowed = Vec::new();
         if list.is_null() {
             // An object without a list, as on a FAT disk, is open to all.
             return Ok(vec![(EVERYONE.to_owned(), u32::MAX)]);
@@ -271,7 +274,9 @@ impl Descriptor {
     }
 
     fn list(&self) -> io::Result<*mut ACL> {
-        let (mut is_present, mut list, mut is_default) = (0, null_mut(), 0);
+        let mut is_present = 0;
+        let mut list = null_mut();
+        let mut is_default = 0;
         // SAFETY: the descriptor is valid, and the three results outlive the call.
         check(unsafe {
             GetSecurityDescriptorDacl(

@@ -243,7 +243,8 @@ mod tests {
         // Erase a central square of a third of the side. That exceeds the error correction, and
         // spares the finder patterns.
         let mut code = drawn(&"A".repeat(250));
-        let (third, white) = (code.width() / 3, Luma([255]));
+        let third = code.width() / 3;
+        let white = Luma([255]);
         for (x, y) in (0..third).flat_map(|x| (0..third).map(move |y| (x, y))) {
             code.put_pixel(third + x, third + y, white);
         }

@@ -74,7 +74,8 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
         });
     }
     let picture = unless_it_panics(|| decode(file)).unwrap_or(Err(ReadError::NotAPicture))?;
-    let (width, height) = (picture.width(), picture.height());
+    let width = picture.width();
+    let height = picture.height();
     let greys = unless_it_panics(|| grounds(picture)).unwrap_or_default();
     let mut effort = Effort::of_pixels(PIXELS_SEARCHED_MAX);
     greys
@@ -188,7 +189,8 @@ impl<'a> Search<'a> {
                 let smear = imageops::fast_blur(&scaled, radius_modules * SHARPENED_MODULE_PIXELS);
                 let mut sharp = scaled.clone();
                 for (pixel, smeared) in sharp.iter_mut().zip(smear.iter()) {
-                    let (here, around) = (f32::from(*pixel), f32::from(*smeared));
+                    let here = f32::from(*pixel);
+                    let around = f32::from(*smeared);
                     *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
                 }
                 match polarity {
@@ -221,7 +223,8 @@ impl<'a> Search<'a> {
     /// worth it.
     fn scaled(&self, scale: f32, filter: FilterType) -> Option<GrayImage> {
         let side = |pixels: u32| (pixels as f32 * scale).ceil() as u32;
-        let (width, height) = (side(self.grey.width()), side(self.grey.height()));
+        let width = side(self.grey.width());
+        let height = side(self.grey.height());
         let too_large = scale > 1.0 && u64::from(width) * u64::from(height) > ENLARGED_PIXELS_MAX;
         if too_large || width.min(height) < SIDE_MIN_PIXELS {
             return None;

@@ -196,7 +196,8 @@ mod tests {
             let code = Code::of(&text).unwrap();
             for margin in [Margin::Standard, Margin::Narrow] {
                 let drawn = code.terminal(margin, Paint::Plain);
-                let (columns, rows) = (code.side_modules(margin), drawn.lines().count());
+                let columns = code.side_modules(margin);
+                let rows = drawn.lines().count();
                 assert!(code.fits(margin, columns, rows) && !code.fits(margin, columns, rows - 1));
                 assert!(drawn.lines().all(|line| line.chars().count() == columns));
             }

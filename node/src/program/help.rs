@@ -124,7 +124,8 @@ fn with_rules(command: Command) -> Command {
 /// The whole command with its texts in that language.
 #[must_use]
 pub fn command(lang: Lang) -> Command {
-    let (command, messages) = (grammar(), Messages::of(lang));
+    let command = grammar();
+    let messages = Messages::of(lang);
     let template = overview(&COMMON, &command, messages);
     let with_texts = |verb: Command| {
         let name = verb.get_name().to_owned();
@@ -193,10 +194,8 @@ fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
         let rows = group.help_template("{subcommands}").render_help();
         format!("{}\n{}\n", heading(id), rows.ansi())
     }));
-    let (usage, options) = (
-        messages.text("help-heading-usage"),
-        heading("help-heading-options"),
-    );
+    let usage = messages.text("help-heading-usage");
+    let options = heading("help-heading-options");
     format!(
         "{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}"
     )
@@ -236,7 +235,8 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
             "help-heading-options"
         });
         let option = arg.get_id().as_str().replace('_', "-");
-        let (own, shared) = (format!("help-{id}-{option}"), format!("help-any-{option}"));
+        let own = format!("help-{id}-{option}");
+        let shared = format!("help-any-{option}");
         let text = messages.text(if messages.has(&own) { &own } else { &shared });
         let takes_values = arg.get_action().takes_values();
         arg.help(text)

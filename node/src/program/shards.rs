@@ -50,10 +50,8 @@ fn named(matches: &ArgMatches) -> Vec<&str> {
 /// node's shard only. Returns whether it names a customer by something else, which only this node's
 /// shard is asked for.
 pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
-    let (verb, named) = (
-        matches.subcommand_name().unwrap_or_default(),
-        named(matches),
-    );
+    let verb = matches.subcommand_name().unwrap_or_default();
+    let named = named(matches);
     if named.is_empty() && !OF_ONE_SHARD.contains(&verb) || !session.home.join(MARKS_FILE).exists()
     {
         return Ok(false);

@@ -43,7 +43,8 @@ pub fn start_network(
 ) -> Result<(mpsc::Sender<NetworkCommand>, Vec<String>), Failure> {
     const TRIES: u32 = 3;
     let _there = background.enter();
-    let (kind, listens_later) = (settings.kind, settings.store.postgres.is_some());
+    let kind = settings.kind;
+    let listens_later = settings.store.postgres.is_some();
     let remembered = Ports::load(dir);
     let mut ports = remembered.clone();
     for left in (0..TRIES).rev() {

@@ -23,7 +23,8 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
 
-        let (count, peer) = (asked.selectors.len(), plain(asked.peer.as_text()));
+        let count = asked.selectors.len();
+        let peer = plain(asked.peer.as_text());
         let line = messages.text(msg!("asked-of-you", peer, count));
         let _ = show(line).await;
     }

@@ -28,7 +28,9 @@ pub async fn open(
     node: &str,
     home: &Path,
 ) -> Result<Arc<Shard>, Failure> {
-    let (settings, node, home) = (settings.clone(), node.to_owned(), home.to_owned());
+    let settings = settings.clone();
+    let node = node.to_owned();
+    let home = home.to_owned();
     blocking(move || {
         if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
             tracing::warn!("other users can read the file of the database's URL or of the secret");
@@ -56,7 +58,8 @@ impl Takeover {
         may_stand_by: bool,
         mut waits: Option<impl FnOnce()>,
     ) -> Result<(), Failure> {
-        let (shard, mut is_said) = (u64::from(self.shard.number()), false);
+        let shard = u64::from(self.shard.number());
+        let mut is_said = false;
         loop {
             match self.watch().await? {
                 Watched::TakenOver(vault) => return self.serve(vault).await,

@@ -64,7 +64,9 @@ impl Storage {
             store,
             store_is_new,
         } = {
-            let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.to_owned());
+            let file = Arc::clone(&vault_file);
+            let settings = settings.clone();
+            let dir = dir.to_owned();
             with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
         let known = vault
@@ -78,11 +80,10 @@ impl Storage {
         });
         gate.follow(&*store)?;
         let place = allod_store::place(settings.store.engine, &dir.join(init::STORE));
-        let (place, under) = (Some(place.with_path(dir)?), dir.to_owned());
-        let (room, reserve) = (
-            DiskWatch::new(move || Space::under(&under)),
-            Reserve::of(dir),
-        );
+        let place = Some(place.with_path(dir)?);
+        let under = dir.to_owned();
+        let room = DiskWatch::new(move || Space::under(&under));
+        let reserve = Reserve::of(dir);
         Ok(Self {
             store,
             store_is_new,
@@ -133,7 +134,8 @@ fn open_store(
     settings: &Settings,
     dir: &Path,
 ) -> Result<Opened, Failure> {
-    let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
+    let engine = settings.store.engine;
+    let store_dir = dir.join(init::STORE);
     settings.confirm_engine(dir)?;
     let attempt = |must_exist| {
         let _released =

@@ -405,7 +405,8 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
 async fn a_node_whose_store_is_gone_from_its_place_stops() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
-    let (store, away) = (home.dir().join(init::STORE), home.dir().join("away"));
+    let store = home.dir().join(init::STORE);
+    let away = home.dir().join("away");
     fs::rename(&store, &away).unwrap();
     let failure = timeout(PATIENCE, daemon.until(std::future::pending()))
         .await
@@ -443,7 +444,8 @@ async fn a_vault_that_was_removed_under_a_running_node_comes_back() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well() {
     for asked in [true, false] {
-        let (home, script) = (TestHome::new(None), script());
+        let home = TestHome::new(None);
+        let script = script();
         let daemon = home.start(&script, None).await;
         *script.closing.lock().unwrap() = Some(StoreFault::Full);
         let told = async {
@@ -591,7 +593,8 @@ async fn nothing_is_restored_under_a_passphrase_that_is_none() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn doctor_names_a_log_in_which_something_is_missing() {
-    let (home, script) = (TestHome::new(None), Arc::<Script>::default());
+    let home = TestHome::new(None);
+    let script = Arc::<Script>::default();
     let _daemon = home.start(&script, None).await;
     let logs = async || {
         let report = call(&home.socket(), "GET", "/v1/doctor", Value::Null)

@@ -356,10 +356,8 @@ impl View for SledStore {
             // The slices are left out by their range. Passing over them would load all long values
             // into memory.
             let start = crate::scan_start(prefix, after);
-            let (slices, behind) = (
-                vec![RESERVED_TABLE],
-                start.clone().max(vec![RESERVED_TABLE + 1]),
-            );
+            let slices = vec![RESERVED_TABLE];
+            let behind = start.clone().max(vec![RESERVED_TABLE + 1]);
             let before = (start < slices).then(|| db.range(start..slices));
             let rows = before.into_iter().flatten().chain(db.range(behind..));
             let rows = rows.map(|row| row.map_err(|error| fault_in(&error)));

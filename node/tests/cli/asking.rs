@@ -90,7 +90,9 @@ fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
             let _ = shown_in.send(piece[..count].to_vec());
         }
     });
-    let (mut bytes, mut typed, mut seen) = (Vec::new(), typed.iter(), 0);
+    let mut bytes = Vec::new();
+    let mut typed = typed.iter();
+    let mut seen = 0;
     let mut next = typed.next();
     loop {
         let text = String::from_utf8_lossy(&bytes).into_owned();
@@ -662,7 +664,8 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
 #[test]
 fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_typed() {
     let fake = Fake::silent();
-    let (file, home) = (fake.folder().join("words"), fake.folder().join("ana"));
+    let file = fake.folder().join("words");
+    let home = fake.folder().join("ana");
     fs::write(&file, "a\n").unwrap();
     fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
     let line = format!(

@@ -242,7 +242,8 @@ fn the_network_runs_on_threads_that_give_way_to_the_owners_work() {
     );
     // Nobody dials, so these threads run only if the network uses them.
     let ran = |threads: Vec<(i64, u64)>| threads.iter().map(|(_, ran)| ran).sum::<u64>();
-    let (before, began) = (ran(background), Instant::now());
+    let before = ran(background);
+    let began = Instant::now();
     while ran(threads(process, "background")) == before {
         assert!(began.elapsed() < PATIENCE, "the network does not run there");
         thread::sleep(Duration::from_millis(20));

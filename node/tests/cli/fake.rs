@@ -80,10 +80,12 @@ impl Fake {
         let fake = Self::silent();
         fake.told.lock().unwrap().answers.extend(answers);
         let listener = UnixListener::bind(fake.home().join("control.sock")).unwrap();
-        let (told, heard) = (Arc::clone(&fake.told), Arc::clone(&fake.heard));
+        let told = Arc::clone(&fake.told);
+        let heard = Arc::clone(&fake.heard);
         thread::spawn(move || {
             for stream in listener.incoming() {
-                let (told, heard) = (Arc::clone(&told), Arc::clone(&heard));
+                let told = Arc::clone(&told);
+                let heard = Arc::clone(&heard);
                 // Errors of a client that disconnects are ignored.
                 thread::spawn(move || stream.map(|stream| serve(&stream, &told, &heard)));
             }
@@ -218,8 +220,10 @@ fn read_request(reader: &mut impl BufRead) -> Option<Request> {
     let mut line = String::new();
     reader.read_line(&mut line).ok()?;
     let mut words = line.split_whitespace();
-    let (method, address) = (words.next()?.to_owned(), words.next()?.to_owned());
-    let (mut length, mut chunked) = (0, false);
+    let method = words.next()?.to_owned();
+    let address = words.next()?.to_owned();
+    let mut length = 0;
+    let mut chunked = false;
     loop {
         let mut header = String::new();
         reader.read_line(&mut header).ok()?;
@@ -257,7 +261,9 @@ fn read_request(reader: &mut impl BufRead) -> Option<Request> {
 /// Words as a shell splits them, with single quotes and nothing else.
 pub fn words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
-    let (mut word, mut begun, mut quoted) = (String::new(), false, false);
+    let mut word = String::new();
+    let mut begun = false;
+    let mut quoted = false;
     for character in line.chars() {
         match character {
             '\'' => {

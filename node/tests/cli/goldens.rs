@@ -171,7 +171,8 @@ fn names() -> impl Iterator<Item = String> {
 
 fn differ(case: &Case, seen: &BTreeMap<String, String>) -> Vec<String> {
     let difference = |name: String| {
-        let (is, should) = (seen.get(&name).map_or("", String::as_str), case.get(&name));
+        let is = seen.get(&name).map_or("", String::as_str);
+        let should = case.get(&name);
         (is != should).then(|| {
             format!(
                 "{}, {name}:\n{is}--- where the file says:\n{should}",

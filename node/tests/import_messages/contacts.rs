@@ -98,7 +98,8 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
         "{uid:?} {written_otherwise:?}"
     );
     // The same name alone does not identify a person.
-    let (ana, other) = (identity("FN:Ana\nNOTE:a"), identity("FN:Ana\nNOTE:b"));
+    let ana = identity("FN:Ana\nNOTE:a");
+    let other = identity("FN:Ana\nNOTE:b");
     assert!(
         ana.likely.len() == 1 && ana.likely != other.likely,
         "{ana:?} {other:?}"
@@ -305,10 +306,8 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let long = identity(r#"{"id":2048123456789012300,"id_str":"2048123456789012305","name":"a"}"#);
     assert_eq!(long.given.as_deref(), Some("uid:2048123456789012305"));
     // Another service counts from 1 too.
-    let (short, other) = (
-        identity(r#"{"id":1,"name":"Library"}"#),
-        identity(r#"{"id":1,"name":"Railway"}"#),
-    );
+    let short = identity(r#"{"id":1,"name":"Library"}"#);
+    let other = identity(r#"{"id":1,"name":"Railway"}"#);
     assert!(
         short.given.is_none() && short.likely != other.likely,
         "{short:?} {other:?}"

@@ -210,7 +210,8 @@ fn a_photo_is_kept_unless_it_is_too_large() {
             .as_bytes(),
         )
     };
-    let (small, large) = (card(200_000), card(300_000));
+    let small = card(200_000);
+    let large = card(300_000);
     holds(
         &small.records[0],
         &[

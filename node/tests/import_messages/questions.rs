@@ -255,10 +255,8 @@ struct Home(tempfile::TempDir);
 
 impl Home {
     fn answers(table: &str, map: &str) -> Self {
-        let (home, imported) = (
-            Self(tempfile::tempdir().unwrap()),
-            read(table, map).unwrap(),
-        );
+        let home = Self(tempfile::tempdir().unwrap());
+        let imported = read(table, map).unwrap();
         let whole = TableMap::parse(&imported.notes.table.unwrap().map).unwrap();
         TableMaps::remember(
             home.0.path(),
@@ -348,10 +346,8 @@ fn a_value_that_the_answer_did_not_cover_is_asked_about() {
 
 #[test]
 fn the_maps_of_an_earlier_version_are_still_used() {
-    let (table, home) = (
-        "Date;Details;Amount\n04/03/2024;Tea;-3,10\n",
-        Home(tempfile::tempdir().unwrap()),
-    );
+    let table = "Date;Details;Amount\n04/03/2024;Tea;-3,10\n";
+    let home = Home(tempfile::tempdir().unwrap());
     let shape = read(table, "days = 'day-first'").unwrap().shape.unwrap();
     let text = format!(
         "[{}]\ndays = \"month-first\"\n",

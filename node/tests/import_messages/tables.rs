@@ -149,7 +149,8 @@ fn days_are_read_with_names_of_months_and_in_the_order_of_their_column() {
 #[test]
 fn a_map_names_the_columns_of_an_odd_table() {
     let read = |text: &str, map: &str| {
-        let (map, kind) = (TableMap::parse(map).unwrap(), kind("transaction"));
+        let map = TableMap::parse(map).unwrap();
+        let kind = kind("transaction");
         let hints = Hints {
             map: Some(&map),
             ..Hints::of("x.csv", None, Some(&kind))

@@ -36,15 +36,14 @@ fn a_reused_identifier_overwrites_nothing_and_a_report_is_completed_by_its_state
             &root().join("tests/cases").join(name).display().to_string(),
         )
     };
-    let (rent, bread) = ("t3-ofx-id-used-again.ofx", "t3-ofx-id-used-again.2.ofx");
+    let rent = "t3-ofx-id-used-again.ofx";
+    let bread = "t3-ofx-id-used-again.2.ofx";
     assert_eq!(
         [rent, bread, rent, bread].map(case),
         [[1, 0], [1, 0], [0, 0], [0, 0]]
     );
-    let (report, statement) = (
-        "t3-camt-report-then-statement.xml",
-        "t3-camt-report-then-statement.2.xml",
-    );
+    let report = "t3-camt-report-then-statement.xml";
+    let statement = "t3-camt-report-then-statement.2.xml";
     assert_eq!(
         [report, statement, report].map(case),
         [[1, 0], [0, 1], [0, 0]]
@@ -81,7 +80,8 @@ fn an_identifier_finds_only_what_can_be_the_same_payment() {
     ));
     assert_eq!(import_text(&world, &alice, &payment), [0, 0]);
 
-    let (booked, another) = ([0, 1], [1, 0]);
+    let booked = [0, 1];
+    let another = [1, 0];
     let pairs = [
         (
             "00000001 0316 -4.5 POS HOLD",

@@ -271,7 +271,8 @@ fn every_sample_file_comes_in_and_coming_again_changes_nothing() {
 #[test]
 fn an_export_comes_in_again_at_another_node_with_every_value() {
     let world = World::new(Engine::Sled);
-    let (alice, other) = (world.person("alice"), world.person("other"));
+    let alice = world.person("alice");
+    let other = world.person("other");
     for (file, options) in samples() {
         alice.does(&format!("import {} {options}", file.display()));
     }

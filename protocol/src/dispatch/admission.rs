@@ -23,7 +23,8 @@ use crate::{
 
 /// Acts on a new entry, or puts it into the backlog.
 pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> StepResult<Verdict> {
-    let (kind, sequence) = (entry.wire().kind, entry.sequence());
+    let kind = entry.wire().kind;
+    let sequence = entry.sequence();
     let verdict = kinds::hear(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
         // Only `Paired` is allowed before both sides confirm, so that a stranger cannot fill the
@@ -66,7 +67,8 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
 /// revocation still waits.
 pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     let mut backlog = Backlog::of(tx, id)?;
-    let (mut done, mut is_behind) = (Vec::new(), false);
+    let mut done = Vec::new();
+    let mut is_behind = false;
     for entry in &backlog.entries {
         if !entry.is_unreadable && done.is_empty() {
             continue;

@@ -53,7 +53,8 @@ pub(crate) fn begin_log_with(
 
 /// Appends our list if it differs from the one last sent to the peer.
 pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let (row, told) = (Capabilities::of(tx, peer.id)?, Body::spoken());
+    let row = Capabilities::of(tx, peer.id)?;
+    let told = Body::spoken();
     if row.told != told && peer.may_be_told() {
         log::append(tx, peer, &told, None)?;
         Capabilities { told, ..row }.save(tx, peer.id);

@@ -69,7 +69,8 @@ pub(super) fn dial_inviter(
     addresses: Vec<String>,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let (ours, named) = (markets::ours(tx)?, scanned.boxes(Platform::of(tx)?));
+    let ours = markets::ours(tx)?;
+    let named = scanned.boxes(Platform::of(tx)?);
     let routes = boxes::routes_to(tx, &ours, &named);
     tx.effect(dial(outbound_id, addresses, routes));
     Ok(())
@@ -82,7 +83,8 @@ pub(super) fn dial_chooser(
     outbound_id: OutboundId,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let (ours, mut named) = (markets::ours(tx)?, scanned.boxes(Platform::of(tx)?));
+    let ours = markets::ours(tx)?;
+    let mut named = scanned.boxes(Platform::of(tx)?);
     named.retain(|its| ours.iter().any(|market| market.url == its.market));
     let routes = boxes::routes_to(tx, &ours, &named);
     tx.effect(dial(outbound_id, Vec::new(), routes));
@@ -256,7 +258,8 @@ impl Live {
     }
 
     pub(super) fn close_invitation_boxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let (boxed, protected) = (&self.boxed, &self.protected);
+        let boxed = &self.boxed;
+        let protected = &self.protected;
         let has_session = |id| {
             protected
                 .iter()

@@ -226,7 +226,8 @@ impl Live {
     }
 
     fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
-        let (counts, addresses) = (record::counts(tx)?, self.reachable());
+        let counts = record::counts(tx)?;
+        let addresses = self.reachable();
         let marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than = Vec::from_iter(census.older_than.values().cloned());
         older_than.sort();

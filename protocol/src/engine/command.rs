@@ -440,7 +440,8 @@ impl Live {
     /// Runs a task. The reply waits until each peer that it wrote to has received that, or has
     /// proved unreachable.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> StepResult<()> {
-        let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
+        let may_write = !self.is_disk_full || task.may_use_reserve();
+        let before = tx.written();
         let awaits_delivery = task.awaits_delivery();
         let output = task.run_boxed(tx)?;
         if !may_write && tx.written() != before {

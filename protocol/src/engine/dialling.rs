@@ -63,10 +63,8 @@ impl Live {
     /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes
     /// get every second turn for themselves.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
-        let (turn, met_stranger) = (
-            self.dialler.turn_of(relationship.id),
-            self.dialler.met_stranger(relationship.id),
-        );
+        let turn = self.dialler.turn_of(relationship.id);
+        let met_stranger = self.dialler.met_stranger(relationship.id);
         let routes = [relationship.routes(), relationship.lone_counter_routes(tx)?].concat();
         let turns = if met_stranger && !routes.is_empty() {
             2

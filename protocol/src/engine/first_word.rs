@@ -93,10 +93,8 @@ mod tests {
 
     #[test]
     fn so_many_reads_wait_and_one_more_does_not() {
-        let (peer, other) = (
-            RelationshipId::from_bytes([1; 16]),
-            RelationshipId::from_bytes([2; 16]),
-        );
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let other = RelationshipId::from_bytes([2; 16]);
         let mut first = FirstWord::default();
         for number in 0..WAITING_MAX {
             assert!(first.is_awaited(peer), "{number} wait");

@@ -178,7 +178,8 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
     let mut relationship = Relationship::create(tx, new, until).unwrap();
     if state == PeerState::Paired {
         relationship.state = state;
-        (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
+        relationship.confirmed_here = true;
+        relationship.confirmed_there = true;
         relationship.save(tx);
         let paired = Body::Paired(crate::wire::body::Paired {
             profile: relationship.their_profile.clone(),
@@ -239,7 +240,8 @@ impl Ours {
     /// Creates a node with these peers. It takes `side` in each pairing.
     pub fn with(side: Side, peers: &[&str], state: PeerState) -> (Self, Vec<Peer>) {
         let mut rng = TestRng::default();
-        let (mut memory, ours) = (Memory::default(), vault(&mut rng));
+        let mut memory = Memory::default();
+        let ours = vault(&mut rng);
         let mut made = Vec::new();
         for (number, name) in peers.iter().enumerate() {
             let mut tx = Tx::new(&memory, &ours, &mut rng, now());
@@ -256,8 +258,11 @@ impl Ours {
         }
         let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut rng).unwrap();
         memory.apply(&step.writes);
-        let (replies, happened, lines) = (Vec::new(), Vec::new(), BTreeMap::new());
-        let (late, links) = (Duration::ZERO, 0);
+        let replies = Vec::new();
+        let happened = Vec::new();
+        let lines = BTreeMap::new();
+        let late = Duration::ZERO;
+        let links = 0;
         let mut ours = Self {
             memory,
             engine,
@@ -424,7 +429,8 @@ impl Ours {
 
     /// Reads our store.
     pub fn sees<T>(&mut self, look: impl FnOnce(&mut Tx<'_>) -> T) -> T {
-        let (mut rng, now) = (TestRng::default(), self.now());
+        let mut rng = TestRng::default();
+        let now = self.now();
         look(&mut Tx::new(
             &self.memory,
             self.engine.vault_mut(),
@@ -434,7 +440,8 @@ impl Ours {
     }
 
     fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
-        let (bytes, now) = (request.encode(), self.now());
+        let bytes = request.encode();
+        let now = self.now();
         let step = self.takes(Event::Request {
             link,
             exchange: Exchange(1),
@@ -557,7 +564,8 @@ impl Ours {
 impl Peer {
     fn new(side: Side, name: &str, state: PeerState, ours: RelationshipId, seed: u64) -> Self {
         let mut rng = TestRng(seed << 32);
-        let (mut memory, vault) = (Memory::default(), vault(&mut rng));
+        let mut memory = Memory::default();
+        let vault = vault(&mut rng);
         let other = if side == Side::Inviter {
             Side::Scanner
         } else {
@@ -602,7 +610,8 @@ impl Peer {
                 Side::Inviter
             }
             .role();
-            let (answerer, asker) = (keys.their_route.as_bytes(), keys.my_route.as_bytes());
+            let answerer = keys.their_route.as_bytes();
+            let asker = keys.my_route.as_bytes();
             let prologue = [
                 PROTOCOL,
                 answerer,
@@ -611,11 +620,13 @@ impl Peer {
                 &keys.generation.to_le_bytes(),
             ]
             .concat();
-            let (mine, psk) = (relationship.agreement(), keys.psk.key());
+            let mine = relationship.agreement();
+            let psk = keys.psk.key();
             let started =
                 SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, tx.rng);
             let (initiator, noise) = started.unwrap();
-            let (route, generation) = (keys.their_route, keys.generation);
+            let route = keys.their_route;
+            let generation = keys.generation;
             (
                 initiator,
                 SessionRequest::Hello {
@@ -640,7 +651,8 @@ impl Peer {
             let keys = relationship
                 .key_set(*generation)
                 .expect("it has these keys");
-            let (answerer, asker) = (keys.my_route.as_bytes(), keys.their_route.as_bytes());
+            let answerer = keys.my_route.as_bytes();
+            let asker = keys.their_route.as_bytes();
             let role = relationship.side.role().other();
             let prologue = [
                 PROTOCOL,
@@ -650,7 +662,8 @@ impl Peer {
                 &generation.to_le_bytes(),
             ]
             .concat();
-            let (mine, psk) = (relationship.agreement(), keys.psk.key());
+            let mine = relationship.agreement();
+            let psk = keys.psk.key();
             let (noise, _) = answer(
                 &mine,
                 &relationship.their_static,
@@ -741,7 +754,8 @@ impl Peer {
 
     /// Sends a message to our node. `None` if there is no answer.
     pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
-        let (counter, keys) = (self.counter, self.keys.as_ref().expect("it said hello"));
+        let counter = self.counter;
+        let keys = self.keys.as_ref().expect("it said hello");
         self.counter += 1;
         let sealed =
             keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.rng);

@@ -54,7 +54,8 @@ impl Probes {
 
 impl Live {
     pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let (now, probes) = (tx.now, &mut self.probes);
+        let now = tx.now;
+        let probes = &mut self.probes;
         let rows = tx.scan_all::<FormerKeys>(&Key::table(Table::FormerKeys))?;
         probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
         probes.pause_ends = None;
@@ -125,7 +126,8 @@ impl Live {
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else {
             return Ok(());
         };
-        let (outbound_id, relationship) = (self.outbound_id(), Relationship::load(tx, id)?);
+        let outbound_id = self.outbound_id();
+        let relationship = Relationship::load(tx, id)?;
         self.send_recall(tx, &relationship, link)?;
         if let Some(bytes) = self
             .sessions

@@ -260,7 +260,8 @@ impl<'a> HostStep<'a> {
 
     fn add(&mut self, name: String, company: Option<String>) -> StepResult<()> {
         self.ask(Side::Person, Change::MakeRoom(name.clone()))?;
-        let (id, mut space) = (AgentId::of(&name), [0; 16]);
+        let id = AgentId::of(&name);
+        let mut space = [0; 16];
         self.rng.fill_bytes(&mut space);
         let (vault, _) = Vault::create(Protection::None, self.rng);
         self.start(&name, vault, space, None)?;
@@ -278,9 +279,8 @@ impl<'a> HostStep<'a> {
     /// Pairs an assistant with the person. No words are compared, because the invitation never
     /// leaves this step.
     fn pair(&mut self, id: AgentId, name: &str) -> StepResult<RelationshipId> {
-        let (agent, failed) = (Side::Agent(id), || {
-            StepError::from(Refusal::PairingFailed {})
-        });
+        let agent = Side::Agent(id);
+        let failed = || StepError::from(Refusal::PairingFailed {});
         let confirm = |id| command::Confirm {
             id,
             words: WordsAre::TheSame,
@@ -320,7 +320,8 @@ impl<'a> HostStep<'a> {
         space: [u8; 16],
         relationship: Option<RelationshipId>,
     ) -> StoreResult<()> {
-        let (id, settings) = (AgentId::of(name), Settings::new(name, NodeKind::Agent));
+        let id = AgentId::of(name);
+        let settings = Settings::new(name, NodeKind::Agent);
         let view = Space {
             all: Overlay::new(self.view, &self.step.writes),
             space,

@@ -99,7 +99,8 @@ fn cell_of(
     (key, epoch, version): (u8, u32, u64),
 ) -> (CellRef, Vec<u8>) {
     let sealed = peer.step(|tx, relationship| {
-        let (selector, agreement) = (selector.parse().unwrap(), agreement::built_in());
+        let selector = selector.parse().unwrap();
+        let agreement = agreement::built_in();
         let place = CellPlace {
             relationship: &relationship.tag,
             log: relationship.my_log,
@@ -462,7 +463,8 @@ fn a_cell_after_its_own_end_in_one_entry_is_not_kept_without_its_key() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     let (body, payload) = granted(id());
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    let (first, last) = (cell(&mut peer, 1, 0, 1), cell(&mut peer, 1, 0, 2));
+    let first = cell(&mut peer, 1, 0, 1);
+    let last = cell(&mut peer, 1, 0, 2);
     let (body, payload) = cells(vec![first, gone(1), last]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     assert_eq!(reads(&mut ours, &peer), Err(Code::NotFound));
@@ -842,10 +844,8 @@ fn an_answer_to_a_live_read_that_was_withdrawn_is_none() {
 
 #[test]
 fn a_live_read_is_answered_by_the_record_that_was_asked_for_alone() {
-    let (wanted, other) = (
-        Pseudonym::from_bytes([5; 16]),
-        Pseudonym::from_bytes([6; 16]),
-    );
+    let wanted = Pseudonym::from_bytes([5; 16]);
+    let other = Pseudonym::from_bytes([6; 16]);
     for record in [wanted, other] {
         let (mut ours, mut peer) = one(PeerState::Paired);
         let path = format!("transaction/{}/amount", wanted.long());

@@ -95,8 +95,9 @@ impl Live {
             return self.greet_chooser(tx, id);
         }
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
-            let (id, link, has_pairings_keys) =
-                (hello.relationship, hello.link, hello.has_pairings_keys());
+            let id = hello.relationship;
+            let link = hello.link;
+            let has_pairings_keys = hello.has_pairings_keys();
             let answer = SessionAnswer::decode(bytes);
             let welcomed = match &answer {
                 Ok(SessionAnswer::Welcome { noise }) => {

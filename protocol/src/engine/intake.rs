@@ -146,7 +146,8 @@ impl Live {
             {
                 break;
             }
-            let (size, written) = (entry.size_bytes() as u64, tx.written().1);
+            let size = entry.size_bytes() as u64;
+            let written = tx.written().1;
             let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
                 QUOTA_BYTES
             } else {
@@ -208,7 +209,8 @@ impl Live {
         head: &SignedHead,
         noted: Option<&mut Noted>,
     ) -> StepResult<()> {
-        let (id, is_live) = (relationship.id, noted.is_some());
+        let id = relationship.id;
+        let is_live = noted.is_some();
         let received = log::receive_head(tx, relationship, head)?;
         if let Some(noted) = noted {
             noted.clock = Concern::of_clock(head.at(), tx.wall());

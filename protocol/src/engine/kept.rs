@@ -123,7 +123,8 @@ impl Live {
             return Ok(false);
         };
         self.gather(tx, id)?;
-        let (relationship, row) = (Relationship::load(tx, id)?, Postings::of(tx, id)?);
+        let relationship = Relationship::load(tx, id)?;
+        let row = Postings::of(tx, id)?;
         let own = log::own(tx, &relationship)?;
         let first = own.acknowledged.min(row.went_back_to.unwrap_or(u64::MAX)) + 1;
         let budget = Budget {
@@ -134,7 +135,8 @@ impl Live {
         let mut given = Grant::open_with(tx, id)?;
         given.retain(|grant| grant.is_lending(tx.wall()));
         let has_all = first + entries.len() as u64 == own.next;
-        let (mut is_whole, mut has_head) = (has_all, true);
+        let mut is_whole = has_all;
+        let mut has_head = true;
         for grant in &given {
             is_whole &= !delivery::is_due(tx, grant)?;
             // A head would let the peer go on reading what was removed.
@@ -187,11 +189,9 @@ impl Live {
         if !has_room(tx, &relationship)? {
             return Ok(());
         }
-        let (before, reported_at, now) = (
-            log::own(tx, &relationship)?.next,
-            Postings::of(tx, id)?.reported_at,
-            tx.wall(),
-        );
+        let before = log::own(tx, &relationship)?.next;
+        let reported_at = Postings::of(tx, id)?.reported_at;
+        let now = tx.wall();
         if relationship.state == PeerState::Paired
             && (now < reported_at || now.since(reported_at) >= REPORT_EVERY)
         {
@@ -217,8 +217,10 @@ impl Live {
         (digest, through): (Hash, u64),
         failures: u32,
     ) -> StoreResult<()> {
-        let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
-        let (tag, writer) = (relationship.tag, relationship.side.role());
+        let own = log::own(tx, relationship)?;
+        let their = log::theirs(tx, relationship)?;
+        let tag = relationship.tag;
+        let writer = relationship.side.role();
         let binding = Binding {
             tag,
             writer,
@@ -307,10 +309,8 @@ impl Live {
         };
         let is_fresh =
             Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
-        let (has_entries, have) = (
-            !sync.entries.is_empty(),
-            sync.have.first().map(|have| have.sequence),
-        );
+        let has_entries = !sync.entries.is_empty();
+        let have = sync.have.first().map(|have| have.sequence);
         let before = (
             log::own(tx, &relationship)?.acknowledged,
             log::theirs(tx, &relationship)?.next,
@@ -320,10 +320,8 @@ impl Live {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
-        let (acknowledged, next) = (
-            log::own(tx, &relationship)?.acknowledged,
-            log::theirs(tx, &relationship)?.next,
-        );
+        let acknowledged = log::own(tx, &relationship)?.acknowledged;
+        let next = log::theirs(tx, &relationship)?.next;
         if !is_fresh && (acknowledged, next) == before {
             return Ok(());
         }
@@ -345,7 +343,8 @@ impl Live {
         Postings::change(tx, id, |row| {
             row.owes = row.owes.max(owed);
             if is_fresh {
-                (row.heard_at, row.went_back_to) = (at, have.filter(|have| *have < acknowledged));
+                row.heard_at = at;
+                row.went_back_to = have.filter(|have| *have < acknowledged);
             } else if acknowledged > before.0 {
                 row.went_back_to = None;
             }
@@ -375,7 +374,8 @@ fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>
 /// What this peer's posts are bound to. A restored home has a new log, so it opens none of those
 /// that could revive what has ended since its backup.
 fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Binding> {
-    let (writers_log, readers_log) = (log::theirs(tx, peer)?.log, log::own(tx, peer)?.log);
+    let writers_log = log::theirs(tx, peer)?.log;
+    let readers_log = log::own(tx, peer)?.log;
     Ok(Binding {
         tag: peer.tag,
         writer: peer.side.role().other(),
@@ -388,7 +388,8 @@ fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Binding> {
 /// it.
 fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let own = log::own(tx, relationship)?;
-    let (waiting, mut bytes) = (own.acknowledged + 1..own.next, 0);
+    let waiting = own.acknowledged + 1..own.next;
+    let mut bytes = 0;
     if waiting.end - waiting.start >= KEPT_AHEAD_MAX {
         return Ok(false);
     }

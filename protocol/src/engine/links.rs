@@ -269,7 +269,8 @@ impl Live {
         let Some(known) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
+        let id = known.relationship;
+        let is_quiet = !known.wanted && !known.resuming;
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {
             self.sessions.drop_peer(id);
         }

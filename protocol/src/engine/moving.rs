@@ -72,7 +72,8 @@ impl Live {
         }
         let scanned = read_invitation(text)?;
         let platform = self.settings.platform;
-        let (mut addresses, markets) = (scanned.addresses_for(platform), scanned.markets(platform));
+        let mut addresses = scanned.addresses_for(platform);
+        let markets = scanned.markets(platform);
         addresses.truncate(ADDRESSES_MAX);
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());

@@ -218,7 +218,8 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
 fn who_did_not_invite_lends_under_fresh_keys_after_a_change_too() {
     let (mut ours, mut peer) = one(Side::Scanner);
     sets(&mut ours, CITY, "Paris");
-    let (grant, id) = (lends(&mut ours, &peer, CITY), peer.ours);
+    let grant = lends(&mut ours, &peer, CITY);
+    let id = peer.ours;
     let epoch = |ours: &mut Ours| {
         ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().selectors[0].epoch)
     };

@@ -44,12 +44,10 @@ impl Live {
         let Some(known) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        let (id, link, generation, resuming) = (
-            known.relationship,
-            known.link,
-            known.generation,
-            known.resuming,
-        );
+        let id = known.relationship;
+        let link = known.link;
+        let generation = known.generation;
+        let resuming = known.resuming;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
@@ -198,7 +196,8 @@ impl Live {
     }
 
     pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        let (outbound_id, link) = (self.outbound_id(), session.link);
+        let outbound_id = self.outbound_id();
+        let link = session.link;
         tx.effect(Effect::Send {
             outbound_id,
             link,

@@ -65,7 +65,9 @@ impl Live {
         if known.proved || known.objection.is_some() {
             return Ok(());
         }
-        let (id, link, resuming) = (known.relationship, known.link, known.resuming);
+        let id = known.relationship;
+        let link = known.link;
+        let resuming = known.resuming;
         let was_live = self.sessions.is_live(id);
         // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else {
@@ -231,7 +233,8 @@ impl Live {
             let extras = relationship.add_home(tx, extras)?;
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
-            (relationship.told_profile, relationship.boxes.is_untold) = (Some(profile), false);
+            relationship.told_profile = Some(profile);
+            relationship.boxes.is_untold = false;
             relationship.told_counter = counter;
             relationship.save(tx);
         }
@@ -430,7 +433,8 @@ impl Live {
         if asked != (body.grant, body.selector, body.record) {
             return Err(Misbehaviour::NotAllowed.into());
         }
-        let (peer, path) = (relationship.petname.clone(), read.path.clone());
+        let peer = relationship.petname.clone();
+        let path = read.path.clone();
         let answer = match body.outcome {
             ServedOutcome::Value { .. } => match value {
                 Some(view) => Ok(FieldView { path, ..view? }),

@@ -176,7 +176,8 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
 fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     let [itself, outside] = ["127.0.0.1", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
-    let (id, addresses) = (peer.ours, vec![outside]);
+    let id = peer.ours;
+    let addresses = vec![outside];
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
         let before = Profile {
@@ -206,7 +207,8 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
     let here = ["/ip4/192.0.2.7/udp/4001/quic-v1", "/ip4/192.0.2.7/tcp/4001"]
         .map(str::to_owned)
         .to_vec();
-    let (id, addresses) = (peer.ours, here.clone());
+    let id = peer.ours;
+    let addresses = here.clone();
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
         relationship.told_profile = Some(Profile {
@@ -575,10 +577,8 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
         let id = peer.ours;
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let (own, their) = (
-                log::own(tx, &relationship).unwrap(),
-                log::theirs(tx, &relationship).unwrap(),
-            );
+            let own = log::own(tx, &relationship).unwrap();
+            let their = log::theirs(tx, &relationship).unwrap();
             let (signed, _) = kinds::kept_body(tx, &relationship, own.log, own.next - 1)
                 .unwrap()
                 .unwrap();
@@ -632,7 +632,8 @@ fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_o
 fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_over_is_not_nothing()
 {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
-    let (one, other) = (peers.remove(0), peers.remove(0));
+    let one = peers.remove(0);
+    let other = peers.remove(0);
     ours.loses(&one);
     ours.loses(&other);
     let due = |ours: &mut Ours, most| {

@@ -61,7 +61,8 @@ impl Live {
             let dismissal = Dismissal {
                 seconds: longest - tx.rng.next_u32() % (longest / 2 + 1),
             };
-            let (outbound_id, link) = (self.outbound_id(), session.link);
+            let outbound_id = self.outbound_id();
+            let link = session.link;
             if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
                 let message = Message::Bytes(bytes);
                 tx.effect(Effect::Send {

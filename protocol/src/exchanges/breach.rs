@@ -51,7 +51,8 @@ impl Task for Tell {
             return Err(Refusal::BadBreach {}.into());
         }
         Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
-        let (page, mut names) = (Relationship::page(tx, self.after, AT_ONCE)?, Vec::new());
+        let page = Relationship::page(tx, self.after, AT_ONCE)?;
+        let mut names = Vec::new();
         for peer in &page {
             let touched = self.touched(tx, peer.id)?;
             names.extend((!touched.is_empty()).then(|| peer.petname.clone()));
@@ -145,7 +146,8 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
     {
         tx.delete(oldest);
     }
-    let (mut id, at) = ([0; 16], tx.wall());
+    let mut id = [0; 16];
+    let at = tx.wall();
     tx.rng.fill_bytes(&mut id);
     let breach = Breach {
         at,

@@ -198,7 +198,8 @@ pub(crate) fn blocked_there(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult
         return Ok(());
     };
     row.withdraw(tx, peer);
-    (row.theirs, row.requested) = (None, Vec::new());
+    row.theirs = None;
+    row.requested = Vec::new();
     row.save_shredding(tx, peer.id)
 }
 

@@ -113,10 +113,8 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
         .as_ref()
         .map_or(Ok(false), |peer| following::has_all(tx, peer))?;
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
-    let (ended, takes_terms) = (
-        own.ending(tx.wall()),
-        matches!(own.audience, Audience::Peer { terms: Some(_), .. }),
-    );
+    let ended = own.ending(tx.wall());
+    let takes_terms = matches!(own.audience, Audience::Peer { terms: Some(_), .. });
     Ok(OwnView {
         id: own.id,
         ended,

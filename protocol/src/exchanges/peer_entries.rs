@@ -124,10 +124,8 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
         relationship.erase(tx)?;
         return Ok(());
     }
-    let (was_closed, written) = (
-        relationship.state == PeerState::Closed,
-        log::own(tx, relationship)?.next,
-    );
+    let was_closed = relationship.state == PeerState::Closed;
+    let written = log::own(tx, relationship)?.next;
     for mut grant in Grant::with(tx, relationship.id)? {
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {

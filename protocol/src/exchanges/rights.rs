@@ -385,7 +385,8 @@ impl Case for Request {
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let (extras, none) = (self.answer_extras(), Extras::default());
+        let extras = self.answer_extras();
+        let none = Extras::default();
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
             // The company has the old records again, so the request stays in its queue.

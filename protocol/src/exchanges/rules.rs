@@ -123,7 +123,8 @@ fn parts(selector: &Selector) -> (&str, &str, &str) {
 /// Whether a selector overlaps `thing`, which is a kind, a record or a selector. A word such as
 /// `phone` or `address` also matches the person's own details.
 fn is_about(thing: &str, selector: &Selector) -> bool {
-    let ((kind, id, field), mut wanted) = (parts(selector), thing.split('/'));
+    let (kind, id, field) = parts(selector);
+    let mut wanted = thing.split('/');
     if id == "me" && (thing == field || thing == sort_of(selector)) {
         return true;
     }

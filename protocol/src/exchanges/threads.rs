@@ -136,10 +136,8 @@ impl Coded for LastPlace {}
 
 impl Thread {
     fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
-        let (thread, day) = (
-            tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default(),
-            tx.wall().day(),
-        );
+        let thread = tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default();
+        let day = tx.wall().day();
         Ok(if thread.day == day {
             thread
         } else {
@@ -158,7 +156,8 @@ impl Thread {
     }
 
     fn save(&self, tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-        let (before, now) = (Self::of(tx, peer)?.place(peer), self.place(peer));
+        let before = Self::of(tx, peer)?.place(peer);
+        let now = self.place(peer);
         if before != now {
             before.iter().for_each(|key| tx.delete(key));
             now.iter().for_each(|key| tx.put_raw(key, Vec::new()));
@@ -176,7 +175,8 @@ impl Thread {
             + 1;
         tx.put(&Key::meta("threads"), &LastPlace(place));
         tx.put(&Key::message(peer, message.number), message);
-        (self.last, self.listed) = (message.number, Some((place, tx.wall())));
+        self.last = message.number;
+        self.listed = Some((place, tx.wall()));
         self.awaits_answer = message.state == MessageState::Received;
         self.save(tx, peer)
     }
@@ -253,7 +253,8 @@ impl EntryHandler for Said {
                 .charge(tx, peer, budget::ROW_BYTES + text.len() as u64)?
                 .is_some()
         {
-            let (number, at) = (thread.last + 1, said.at().max(peer.since).min(tx.wall()));
+            let number = thread.last + 1;
+            let at = said.at().max(peer.since).min(tx.wall());
             thread.add(
                 tx,
                 peer.id,

@@ -211,17 +211,15 @@ impl Task for Add {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let (
-            Self {
-                text,
-                category,
-                area,
-                most,
-                until,
-                terms,
-            },
-            now,
-        ) = (self, tx.wall());
+        let Self {
+            text,
+            category,
+            area,
+            most,
+            until,
+            terms,
+        } = self;
+        let now = tx.wall();
         if about::is_companys(tx)? {
             return Err(Refusal::OnlyPeopleWish {}.into());
         }

@@ -371,11 +371,14 @@ impl Dialler {
             contact.reached.get_or_insert(running);
             contact.failures = contact.brief;
             contact.calls = 0;
-            (contact.refusals, contact.unanswered) = (0, 0);
-            (contact.refused_since, contact.was_denied) = (None, false);
+            contact.refusals = 0;
+            contact.unanswered = 0;
+            contact.refused_since = None;
+            contact.was_denied = false;
             contact.problem = None;
             contact.next = None;
-            (contact.dismissal, contact.visit) = (None, None);
+            contact.dismissal = None;
+            contact.visit = None;
         }
     }
 
@@ -575,7 +578,8 @@ pub(super) mod tests {
 
     #[test]
     fn whoever_hurries_calls_at_once_and_then_as_often_as_one_who_just_began() {
-        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let mut rng = Counting(0);
+        let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
         let mut fails = |dialler: &mut Dialler, running| {
@@ -591,7 +595,8 @@ pub(super) mod tests {
             );
             dialler.next_at().unwrap() - running
         };
-        let (mut now, mut wait) = (Duration::ZERO, Duration::ZERO);
+        let mut now = Duration::ZERO;
+        let mut wait = Duration::ZERO;
         for _ in 0..12 {
             now += wait;
             wait = fails(&mut dialler, now);
@@ -609,7 +614,8 @@ pub(super) mod tests {
 
     #[test]
     fn on_another_network_the_best_address_is_called_within_a_second() {
-        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let mut rng = Counting(0);
+        let peer = RelationshipId::from_bytes([1; 16]);
         let now = Now {
             wall: Timestamp::default(),
             running: Duration::ZERO,
@@ -702,13 +708,11 @@ pub(super) mod tests {
 
     #[test]
     fn who_was_called_in_vain_is_called_at_another_address_first_in_its_next_turn() {
-        let (mut rng, now) = (
-            Counting(0),
-            Now {
-                wall: Timestamp::default(),
-                running: Duration::ZERO,
-            },
-        );
+        let mut rng = Counting(0);
+        let now = Now {
+            wall: Timestamp::default(),
+            running: Duration::ZERO,
+        };
         let peers: Vec<_> = (0..=TURNS_MAX as u128)
             .map(|one| RelationshipId::from_bytes(one.to_be_bytes()))
             .collect();
@@ -726,7 +730,8 @@ pub(super) mod tests {
 
     #[test]
     fn a_problem_is_over_once_the_peer_was_reached() {
-        let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
+        let mut rng = Counting(0);
+        let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
         let now = Now {

@@ -83,7 +83,8 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     }
     assert!(now.next >= was.next, "I4: a peer's log went back");
     let height = |log: &TheirLog| log.head.map(|head| (head.sequence, head.at));
-    let (was, now) = (height(&was), height(&now));
+    let was = height(&was);
+    let now = height(&now);
     assert!(now >= was, "I4: the highest head of a peer went back");
     Ok(())
 }
@@ -147,7 +148,8 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         // payload.
         return Ok(());
     }
-    let (log, sequence) = (LogId::from_bytes(key.sixteen(0)), key.number(16));
+    let log = LogId::from_bytes(key.sixteen(0));
+    let sequence = key.number(16);
     let Some(ShownRow {
         relationship: id, ..
     }) = tx.get(&Key::grant_id(row.grant))?
@@ -199,7 +201,8 @@ pub(crate) fn may_leave(
         .get::<OwnLog>(&Key::own_log(relationship.id))?
         .expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
-    let (peer, entry) = (relationship.id, (own.log, sequence));
+    let peer = relationship.id;
+    let entry = (own.log, sequence);
     if flight.is_none()
         && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?)
     {

@@ -63,8 +63,9 @@ pub(crate) struct Keeper {
 
 impl Keeper {
     pub(crate) fn new(running: Duration) -> Self {
-        let (plans, flights, shares) =
-            (BTreeMap::new(), BTreeMap::new(), Shares::new(shares::KEPT));
+        let plans = BTreeMap::new();
+        let flights = BTreeMap::new();
+        let shares = Shares::new(shares::KEPT);
         Self {
             started: running,
             plans,
@@ -197,11 +198,10 @@ mod tests {
     #[test]
     fn a_peer_that_always_calls_for_a_large_post_gets_its_share_and_a_revocation_still_goes_at_once()
      {
-        let (peer, mut keeper) = (
-            RelationshipId::from_bytes([1; 16]),
-            Keeper::new(Duration::ZERO),
-        );
-        let (at, size_bytes) = (Timestamp::default(), 768 * 1_024);
+        let peer = RelationshipId::from_bytes([1; 16]);
+        let mut keeper = Keeper::new(Duration::ZERO);
+        let at = Timestamp::default();
+        let size_bytes = 768 * 1_024;
         let flight = Flight {
             peer,
             digest: [0; 32],
@@ -211,7 +211,8 @@ mod tests {
             acknowledges: [0; 32],
             size_bytes,
         };
-        let (mut posted_bytes, day) = (0, Duration::from_secs(86_400));
+        let mut posted_bytes = 0;
+        let day = Duration::from_secs(86_400);
         keeper.plan(peer, Duration::ZERO);
         while let Some(now) = keeper.next_at().filter(|at| *at < day) {
             keeper.take_due(now).unwrap();

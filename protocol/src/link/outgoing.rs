@@ -24,7 +24,8 @@ pub(crate) fn entries(
     budget: Budget,
 ) -> StoreResult<Vec<WireEntry>> {
     let own = log::own(tx, relationship)?;
-    let (mut entries, mut bytes) = (Vec::new(), 0);
+    let mut entries = Vec::new();
+    let mut bytes = 0;
     for sequence in (first..own.next).take(ENTRIES_PER_SYNC_MAX) {
         let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else {
             break;

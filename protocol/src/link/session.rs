@@ -281,7 +281,8 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
-        (session.objection, session.proved) = (Some(objection), false);
+        session.objection = Some(objection);
+        session.proved = false;
         let peer = session.relationship;
         if self.of(peer) == Some(id) {
             let other = self.established(peer).next().map(|(other, _)| *other);
@@ -469,7 +470,8 @@ impl Sessions {
                     || session.wanted && self.newest.get(&session.relationship) == Some(&id))
                 && !session.under_way
             {
-                (session.wanted, session.is_asked) = (false, false);
+                session.wanted = false;
+                session.is_asked = false;
                 session.under_way = true;
                 wanted.push((id, session.relationship, session.link));
             }
@@ -772,7 +774,8 @@ pub struct EndedSession {
 
 impl Session {
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
-        let (objection, dismissal) = (Objection::from_bytes(plain), Dismissal::from_bytes(plain));
+        let objection = Objection::from_bytes(plain);
+        let dismissal = Dismissal::from_bytes(plain);
         if objection.is_some() || dismissal.is_some() {
             return Ok(Resumption {
                 offer: None,

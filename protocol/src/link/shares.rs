@@ -77,10 +77,8 @@ impl Shares {
 
     /// Counts what was sent to a peer.
     pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
-        let (Rates { each, all }, bytes) = (
-            self.rates,
-            u32::try_from(bytes).expect("a message has a megabyte or two"),
-        );
+        let Rates { each, all } = self.rates;
+        let bytes = u32::try_from(bytes).expect("a message has a megabyte or two");
         let price = if self.all > running + all.cost(all.at_once) {
             SCARCE
         } else {
@@ -112,7 +110,8 @@ mod tests {
         for (rates, message_bytes, allowed_bytes) in
             [(FRAMES, 256 << 10, 192 << 20), (KEPT, 128 << 10, 64 << 20)]
         {
-            let (mut shares, mut sent_bytes) = (Shares::new(rates), 0);
+            let mut shares = Shares::new(rates);
+            let mut sent_bytes = 0;
             let peer = |number: u8| RelationshipId::from_bytes([number; 16]);
             for running in (0..86_400).step_by(10).map(Duration::from_secs) {
                 for greedy in (1..=50).map(peer) {

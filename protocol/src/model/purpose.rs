@@ -138,7 +138,8 @@ fn shared_pieces(one: &str, other: &str) -> usize {
             .map(|w| String::from_utf8_lossy(w).into_owned())
             .collect()
     };
-    let (one, other) = (pieces(one), pieces(other));
+    let one = pieces(one);
+    let other = pieces(other);
     let least = one.len().min(other.len());
     let shared = one
         .iter()

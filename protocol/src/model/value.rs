@@ -282,11 +282,9 @@ impl Moment {
         if !shaped {
             return None;
         }
-        let (hour, minute, second): (i64, i64, i64) = (
-            clock[..2].parse().ok()?,
-            clock[3..5].parse().ok()?,
-            clock[6..].parse().ok()?,
-        );
+        let hour: i64 = clock[..2].parse().ok()?;
+        let minute: i64 = clock[3..5].parse().ok()?;
+        let second: i64 = clock[6..].parse().ok()?;
         if hour > 23 || minute > 59 || second > 59 {
             return None;
         }
@@ -314,8 +312,8 @@ impl Moment {
                     }) =>
             {
                 let zone = &zone[1..];
-                let (hours, minutes): (i64, i64) =
-                    (zone[..2].parse().ok()?, zone[3..].parse().ok()?);
+                let hours: i64 = zone[..2].parse().ok()?;
+                let minutes: i64 = zone[3..].parse().ok()?;
                 if hours > 23 || minutes > 59 {
                     return None;
                 }
@@ -334,10 +332,8 @@ impl Moment {
 pub(crate) fn months_later(day: u64, months: u8) -> u64 {
     let date = civil_from_days(day.min(2_568_100).cast_signed());
     let count = i16::from(date.month) - 1 + i16::from(months);
-    let (year, month) = (
-        date.year + count / 12,
-        u8::try_from(count % 12 + 1).expect("a month"),
-    );
+    let year = date.year + count / 12;
+    let month = u8::try_from(count % 12 + 1).expect("a month");
     days_since_1970(Date {
         year,
         month,
@@ -354,11 +350,9 @@ pub(crate) fn month_of(day: u64) -> i32 {
 
 /// Days from civil, by Howard Hinnant's algorithm.
 fn days_since_1970(date: Date) -> i64 {
-    let (year, month, day) = (
-        i64::from(date.year) - i64::from(date.month <= 2),
-        i64::from(date.month),
-        i64::from(date.day),
-    );
+    let year = i64::from(date.year) - i64::from(date.month <= 2);
+    let month = i64::from(date.month);
+    let day = i64::from(date.day);
     let era = year.div_euclid(400);
     let year_of_era = year.rem_euclid(400);
     let day_of_year = (153 * (month + if month > 2 { -3 } else { 9 }) + 2) / 5 + day - 1;

@@ -48,7 +48,10 @@ pub struct Check {
 impl Check {
     /// Reads a record. It is no result if it lacks a field, or has any other field or type.
     fn of(row: &RecordRow) -> Option<Self> {
-        let (mut over_18, mut how, mut issuer, mut on) = (None, None, None, None);
+        let mut over_18 = None;
+        let mut how = None;
+        let mut issuer = None;
+        let mut on = None;
         for field in &row.fields {
             let Value::Scalar(value) = field.here()? else {
                 return None;
@@ -108,10 +111,8 @@ impl Task for ChecksWith {
     type Output = Vec<Check>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Check>> {
-        let (peer, kind) = (
-            Relationship::named(tx, &self.0)?,
-            Kind::parse(CHECK).expect("it is a kind"),
-        );
+        let peer = Relationship::named(tx, &self.0)?;
+        let kind = Kind::parse(CHECK).expect("it is a kind");
         let mut all = if about::is_companys(tx)? {
             own(tx, &peer, &kind)?
         } else {
@@ -124,7 +125,8 @@ impl Task for ChecksWith {
 }
 
 fn own(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreResult<Vec<Check>> {
-    let (kind, mut all) = (tx.kind_tag(kind), Vec::new());
+    let kind = tx.kind_tag(kind);
+    let mut all = Vec::new();
     for (key, _) in tx.scan_raw(&Key::kind_among(Some(customer.id), kind), None, READ_MAX)? {
         let row: Option<RecordRow> = tx.packed(&Key::record(kind, key.sixteen(24)))?;
         all.extend(

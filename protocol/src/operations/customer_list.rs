@@ -119,7 +119,8 @@ impl Task for Renumber {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Relationship { id, state, .. } = Relationship::named(tx, &self.peer)?;
-        let (before, peer) = (Chosen::of(tx, id)?.number(), id.long());
+        let before = Chosen::of(tx, id)?.number();
+        let peer = id.long();
         let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
         let typed = typed.as_deref().map(normalised);
         match self.label {

@@ -98,7 +98,8 @@ impl Plan {
                 ..plan
             });
         }
-        let (own, loans) = (holdings::own(tx, peer)?, holdings::lent(tx, peer)?);
+        let own = holdings::own(tx, peer)?;
+        let loans = holdings::lent(tx, peer)?;
         let shopping = holdings::shopping(tx, peer)?;
         // A typing mistake must not erase what was to be kept.
         for path in keep {
@@ -157,7 +158,8 @@ impl Plan {
                 plan.correct(&own, items, keep);
             }
             right => {
-                let (is_access, labels) = (right == Right::Access, Labels::of(tx)?);
+                let is_access = right == Right::Access;
+                let labels = Labels::of(tx)?;
                 for mut one in own {
                     if !is_access {
                         one.drop_conclusions();
@@ -440,7 +442,8 @@ impl Plan {
 
 /// Whether one of the paths names any field of this record.
 fn is_touched(one: &Holding, paths: &[String]) -> bool {
-    let (kind, id) = (one.record.kind.as_str(), one.record.id.as_str());
+    let kind = one.record.kind.as_str();
+    let id = one.record.id.as_str();
     one.names().any(|field| {
         paths
             .iter()
@@ -489,7 +492,9 @@ impl Task for Fulfil {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self { reply, keep, until } = self;
         let mut request = reply.checked(tx)?;
-        let (right, step, id) = (request.body.right, reply.step, request.shown.to_string());
+        let right = request.body.right;
+        let step = reply.step;
+        let id = request.shown.to_string();
         if (step != Step::Partly || !right.is_about_records())
             && (!keep.is_empty() || until.is_some())
         {
@@ -575,7 +580,8 @@ impl Task for Including {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         if !self.records.is_empty() {
-            let (reply, request) = (&self.answer.reply, self.answer.reply.checked(tx)?);
+            let reply = &self.answer.reply;
+            let request = self.answer.reply.checked(tx)?;
             if !matches!(reply.step, Step::Done | Step::Partly)
                 || !clues::takes_records(request.body.right)
             {

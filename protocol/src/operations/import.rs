@@ -146,7 +146,9 @@ impl Import {
             gone: Vec::new(),
             about: Vec::new(),
         };
-        let (holders, added, wrote) = (Holders::of(tx)?, Counts::default(), Vec::new());
+        let holders = Holders::of(tx)?;
+        let added = Counts::default();
+        let wrote = Vec::new();
         let me_tag = tx.record_tag(&me);
         Ok(Self {
             import,
@@ -378,7 +380,8 @@ impl Import {
         item: ImportItem,
         settled: Settled,
     ) -> StepResult<Taken> {
-        let (name, Settled { kind, tag }) = (self.listed_name(&item), settled);
+        let name = self.listed_name(&item);
+        let Settled { kind, tag } = settled;
         let ImportItem { record, fields, .. } = item;
         let checked = |(name, value): (FieldName, Value)| match value.checked() {
             Ok(value) => Ok((name, value)),

@@ -82,7 +82,8 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
             .iter()
             .any(|shelf| key.as_bytes().starts_with(shelf.as_bytes()))
     };
-    let (mut changed, mut heard) = (BTreeSet::new(), BTreeSet::new());
+    let mut changed = BTreeSet::new();
+    let mut heard = BTreeSet::new();
     for (key, is_put) in Vec::from_iter(tx.written_keys()) {
         let person = RelationshipId::from_bytes(key.sixteen(0));
         match Table::of(key.as_bytes()) {

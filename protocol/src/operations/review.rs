@@ -53,7 +53,8 @@ pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
     let logins = Login::all(tx)?.into_iter().map(|login| login.id.into());
-    let (ids, at) = (keys.chain(codes).chain(logins).collect(), Some(tx.wall()));
+    let ids = keys.chain(codes).chain(logins).collect();
+    let at = Some(tx.wall());
     let mirror = System::all(tx)?.iter().any(|system| system.name == MIRROR);
     Unreviewed {
         systems: true,
@@ -116,15 +117,13 @@ impl Task for Approve {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
-        let (
-            mut row,
-            Waiting {
-                keys,
-                logins,
-                codes,
-                ..
-            },
-        ) = (Unreviewed::of(tx)?, waiting(tx)?);
+        let mut row = Unreviewed::of(tx)?;
+        let Waiting {
+            keys,
+            logins,
+            codes,
+            ..
+        } = waiting(tx)?;
         let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
         let keys = keys.chain(
             logins
@@ -141,7 +140,8 @@ impl Task for Approve {
         fitting.retain(|(shown, _)| has_letters && shown.starts_with(&self.0));
         match fitting.as_slice() {
             [] if self.0 == ALL => {
-                (row.ids, row.mirror) = (Vec::new(), false);
+                row.ids = Vec::new();
+                row.mirror = false;
                 approve_systems(tx, &mut row)?;
                 approve_gifts(tx, &mut row);
             }

@@ -80,7 +80,8 @@ pub fn these(
         if long_bytes > EXPORT_PAGE_MAX_BYTES {
             return Ok(count);
         }
-        let (kind, id) = (path.kind.as_str(), path.id.as_str());
+        let kind = path.kind.as_str();
+        let id = path.id.as_str();
         match record::row_of(tx, path)? {
             Some(row) => long_bytes += lend(tx, &row, visit)?,
             None => visit(&Scanned {
@@ -100,7 +101,9 @@ pub fn these(
 /// their own.
 fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
     let path = row.path();
-    let (mut fields, mut giver, mut long_bytes) = (Vec::with_capacity(row.fields.len()), None, 0);
+    let mut fields = Vec::with_capacity(row.fields.len());
+    let mut giver = None;
+    let mut long_bytes = 0;
     for field in &row.fields {
         let value = match field.here() {
             Some(value) => Cow::Borrowed(value),

@@ -220,7 +220,8 @@ impl Task for Unpublished {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let marks = tx.scan::<Agreed>(&Key::table(Table::Unpublished), None, LISTED_AT_ONCE)?;
-        let (mut items, mut size_bytes) = (Vec::new(), 0);
+        let mut items = Vec::new();
+        let mut size_bytes = 0;
         for item in marks.iter().filter_map(|(_, mark)| Known::of(&mark.name)) {
             if size_bytes > STEP_MAX_BYTES {
                 return Ok((items, false));
@@ -266,7 +267,8 @@ impl Task for Published {
 #[must_use]
 pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
     items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
-    let (mut steps, mut size_bytes) = (Vec::<Adopt>::new(), 0);
+    let mut steps = Vec::<Adopt>::new();
+    let mut size_bytes = 0;
     for item in items {
         size_bytes += item.value.len();
         match steps.last_mut() {

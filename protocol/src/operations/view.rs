@@ -418,10 +418,8 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         let facts = match Relationship::find(self.tx, id)? {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
-                let (their_heard, last_contact) = (
-                    their.head.map(|head| (head.at, head.until)),
-                    their.last_contact(),
-                );
+                let their_heard = their.head.map(|head| (head.at, head.until));
+                let last_contact = their.last_contact();
                 let suspended = relationship.state == PeerState::Restored
                     || relationship.doubts.paused_until.is_some()
                     || relationship.is_contested_there();
@@ -783,7 +781,8 @@ fn entry(
         .transpose()?
         .flatten()
     {
-        (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
+        id = gift::log_line(&grant, id);
+        grant_id = Some(grant.shown);
         let is_concerned = |one: &&Recipient| {
             one.selectors
                 .iter()

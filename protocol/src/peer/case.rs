@@ -95,7 +95,8 @@ pub trait Case: Coded + Listed {
 
     /// Stores a new case, with its shown id and its deadline.
     fn begin(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let (relationship, id) = (self.key().0, self.key().1.into());
+        let relationship = self.key().0;
+        let id = self.key().1.into();
         if self.is_ours() {
             tx.put(
                 &Self::prefix(Shelf::Ids).and(&id),

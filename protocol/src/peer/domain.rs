@@ -330,7 +330,8 @@ pub(crate) fn unreached(
     let Some(claim) = claim_of(tx, peer) else {
         return Ok(());
     };
-    let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+    let mut checks = Checks::of(tx, peer.id)?;
+    let now = tx.wall();
     if checks.is_sought
         || checks
             .proven
@@ -365,7 +366,8 @@ pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
 
 /// The status of a peer's domain, or `None` if it claims none and never proved one.
 pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>> {
-    let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
+    let claim = claim_of(tx, peer);
+    let checks = Checks::of(tx, peer.id)?;
     let found = claim.as_ref().and_then(|claim| checks.found(claim));
     let was_named = matches!(checks.last, Some((_, Found::Named)));
     let is_new_key = claim.as_ref().is_some_and(|claim| checks.is_new_key(claim));
@@ -511,7 +513,8 @@ impl Task for Checked {
         let Some(mut peer) = Relationship::find(tx, peer)? else {
             return Ok(());
         };
-        let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
+        let mut checks = Checks::of(tx, peer.id)?;
+        let now = tx.wall();
         let before = checks.found(&claim);
         checks.fetched = now;
         if std::mem::take(&mut checks.is_sought) && found == Found::NoAnswer && now < checks.next {
@@ -542,7 +545,8 @@ impl Task for Checked {
             }
             // The hour is random, so that the web host cannot use it to recognise who is checking.
             let hour = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
-            (checks.failures, checks.next) = (0, now.after(6 * DAY + hour));
+            checks.failures = 0;
+            checks.next = now.after(6 * DAY + hour);
         } else {
             let is_awaited = checks.is_new_key(&claim) && checks.failures < NEW_KEY_RETRIES;
             let longest = if is_awaited { NEW_KEY_RETRY } else { DAY };

@@ -43,7 +43,8 @@ pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> StoreResult<Option<Relati
     if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
         return Ok(None);
     }
-    let (mut peer, numbered) = (Relationship::load(tx, id)?, free_petname(tx, &word)?);
+    let mut peer = Relationship::load(tx, id)?;
+    let numbered = free_petname(tx, &word)?;
     peer.set_petname(tx, &numbered);
     Ok(Some(peer))
 }

@@ -174,7 +174,8 @@ impl Pairings {
             (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
         };
         pairing.by_offer = row.awaited.is_some();
-        (pairing.account, pairing.customer) = (row.account.clone(), row.customer.clone());
+        pairing.account = row.account.clone();
+        pairing.customer = row.customer.clone();
         pairing.markets = row.markets();
         (pairing.relationship, pairing.peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
         Ok(self.pairings.insert(id, pairing))
@@ -628,7 +629,8 @@ mod tests {
 
     #[test]
     fn a_profile_beyond_its_limits_ends_a_pairing() {
-        let (key, transcript) = (SecretKey::from_bytes([1; 32]), [2; 32]);
+        let key = SecretKey::from_bytes([1; 32]);
+        let transcript = [2; 32];
         let opened = |name: usize, addresses: usize| {
             let address = "/ip4/127.0.0.1/tcp/4001".to_owned();
             let profile = Profile {

@@ -172,9 +172,11 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
         };
     // Thousands may call themselves the same, so a free number after a taken one is found by
     // doubling and halving.
-    let (mut taken, mut free) = (0, 1);
+    let mut taken = 0;
+    let mut free = 1;
     while is_taken(free)? {
-        (taken, free) = (free, free + free.min(NUMBERS_SKIPPED_MAX));
+        taken = free;
+        free = free + free.min(NUMBERS_SKIPPED_MAX);
     }
     while taken + 1 < free {
         let middle = u64::midpoint(taken, free);

@@ -707,10 +707,8 @@ impl Relationship {
     /// The pseudonym of one of our records towards this peer.
     #[must_use]
     pub fn pseudonym(&self, record: &RecordPath) -> Pseudonym {
-        let (kind, id) = (
-            record.kind.as_str().as_bytes(),
-            record.id.as_str().as_bytes(),
-        );
+        let kind = record.kind.as_str().as_bytes();
+        let id = record.id.as_str().as_bytes();
         Pseudonym::from_bytes(hmac16(
             &self.pseudonym_key.key(),
             &[b"allod/pseudonym/1", kind, b"/", id],

@@ -86,10 +86,8 @@ impl Relationship {
     /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds
     /// anything else. The other person may have cancelled just as ours confirmed.
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let (own, their) = (
-            crate::peer::log::own(tx, self)?,
-            crate::peer::log::theirs(tx, self)?,
-        );
+        let own = crate::peer::log::own(tx, self)?;
+        let their = crate::peer::log::theirs(tx, self)?;
         // Logs that began after a restore have others before them.
         let is_first = own.log == self.my_log && their.log == self.their_log;
         Ok(self.state == PeerState::Paired

@@ -29,7 +29,8 @@ pub(crate) fn of_case(
     event: &'static str,
     shown: impl ToString,
 ) {
-    let (peer, id) = (Some(peer.petname.clone()), Some(shown.to_string()));
+    let peer = Some(peer.petname.clone());
+    let id = Some(shown.to_string());
     tx.happened(WatchEvent {
         peer,
         id,

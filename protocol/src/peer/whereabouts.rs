@@ -80,7 +80,8 @@ impl Whereabouts {
     /// turn on, each of its hosts and ports is left out once, since one of them may lead to another
     /// node that always answers first.
     pub(crate) fn to_dial_past_one(&self, told: &[String], turn: usize) -> Vec<String> {
-        let (lists, mut addresses) = (self.lists(told), self.to_dial(told, turn, true));
+        let lists = self.lists(told);
+        let mut addresses = self.to_dial(told, turn, true);
         let count = lists.len().max(1);
         let places = by_place(lists.get(turn % count).copied().unwrap_or_default());
         if let Some(left_out) = (turn / count % (places.len() + 1))
@@ -170,13 +171,11 @@ mod tests {
 
     #[test]
     fn all_addresses_are_dialled_at_once_until_a_stranger_answers_at_one() {
-        let (told, found) = (
-            list("a b"),
-            Whereabouts {
-                invited: Vec::new(),
-                listed: list("b c"),
-            },
-        );
+        let told = list("a b");
+        let found = Whereabouts {
+            invited: Vec::new(),
+            listed: list("b c"),
+        };
         let dials = |met_stranger| {
             [0, 1, 2, 3].map(|turn| found.to_dial(&told, turn, met_stranger).join(" "))
         };
@@ -187,13 +186,11 @@ mod tests {
 
     #[test]
     fn a_long_invitation_never_crowds_out_the_addresses_that_the_peer_told() {
-        let (told, found) = (
-            list("a b"),
-            Whereabouts {
-                invited: list("1 2 3 4 5 6 7 8"),
-                listed: Vec::new(),
-            },
-        );
+        let told = list("a b");
+        let found = Whereabouts {
+            invited: list("1 2 3 4 5 6 7 8"),
+            listed: Vec::new(),
+        };
         for turn in 0..32 {
             let addresses = found.to_dial(&told, turn, false);
             assert!(

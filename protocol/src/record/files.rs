@@ -151,7 +151,8 @@ pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec
 /// The fingerprints that a page of a kind's records name. A given value names nothing, so that a
 /// company can't keep alive what the person removes.
 pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String>> {
-    let (rows, mut items) = (super::rows(tx, Some(kind), page)?, Vec::new());
+    let rows = super::rows(tx, Some(kind), page)?;
+    let mut items = Vec::new();
     for row in &rows {
         let own = row
             .fields

@@ -198,7 +198,8 @@ impl Task for Borrowed {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let person = Relationship::named(tx, PERSON)?.id;
-        let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
+        let mut asks = Ask::with(tx, person)?;
+        let mut grants = Grant::open_with(tx, person)?;
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
         grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
         let loans = grants

@@ -298,7 +298,8 @@ impl Task for RemoveKey {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         Head::of(tx)?;
-        let (mut fitting, is_id) = (rows(tx)?, self.0.len() > KeyId::PREFIX.len());
+        let mut fitting = rows(tx)?;
+        let is_id = self.0.len() > KeyId::PREFIX.len();
         fitting
             .retain(|(_, key)| key.name == self.0 || is_id && key.id.long().starts_with(&self.0));
         if fitting.len() > 1 {
@@ -326,7 +327,8 @@ impl Task for UseKey {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        let (place, now) = (Key::api_key(self.0.0), tx.wall());
+        let place = Key::api_key(self.0.0);
+        let now = tx.wall();
         let found = tx
             .get::<ApiKey>(&place)?
             .filter(|key| key.until.is_none_or(|until| now < until));

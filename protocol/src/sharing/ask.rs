@@ -212,7 +212,8 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
     if mode == Mode::Give {
         return Err(Refusal::GiftAsked {}.into());
     }
-    let (reason, benefit) = (reason.unwrap_or_default(), benefit.unwrap_or_default());
+    let reason = reason.unwrap_or_default();
+    let benefit = benefit.unwrap_or_default();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
     Refusal::check_length("benefit", &benefit, TEXT_MAX_BYTES)?;
     if terms.is_some() && !crate::peer::about::is_companys(tx)? {

@@ -89,7 +89,8 @@ fn is_for(
     // A loan or an ask that lacks one of our recipients does not count, since only a new yes can
     // allow it.
     let named = recipients::ours(tx, question.purpose.as_str())?;
-    let (mut needed, mut welcome) = (question.required.clone(), question.optional.clone());
+    let mut needed = question.required.clone();
+    let mut welcome = question.optional.clone();
     for loan in Grant::open_with(tx, peer.id)? {
         if loan.is_ours()
             || loan.mode == Mode::Give

@@ -124,10 +124,8 @@ impl Row {
 }
 
 fn join(line: &mut Line, later: Line) {
-    (line.to, line.count) = (
-        line.to.max(later.to),
-        line.count.saturating_add(later.count),
-    );
+    line.to = line.to.max(later.to);
+    line.count = line.count.saturating_add(later.count);
     line.purpose
         .take_if(|purpose| later.purpose.as_ref() != Some(&*purpose));
     for path in later.paths {
@@ -242,11 +240,10 @@ impl Audit {
         if self.since.take().is_none() {
             return Ok(());
         }
-        let (waiting, oldest) = (
-            std::mem::take(&mut self.waiting),
-            tx.wall().before(KEPT_FOR),
-        );
-        let (all, most) = (Key::audit_order(EVERYBODY), SWEPT_AT_ONCE + waiting.len());
+        let waiting = std::mem::take(&mut self.waiting);
+        let oldest = tx.wall().before(KEPT_FOR);
+        let all = Key::audit_order(EVERYBODY);
+        let most = SWEPT_AT_ONCE + waiting.len();
         let after = all.clone().and(&(!oldest.as_millis()).to_be_bytes());
         for (index, _) in tx.scan_raw(&all, Some(&after), most)? {
             Row::change(tx, &row_at(&index), |row| {
@@ -278,7 +275,8 @@ pub(crate) fn list(
         .map(bytes_of)
         .transpose()?
         .unwrap_or_default();
-    let (part, mut found) = (by.map_or(EVERYBODY, |name| name_tag(tx, name)), Vec::new());
+    let part = by.map_or(EVERYBODY, |name| name_tag(tx, name));
+    let mut found = Vec::new();
     if let Some(customer) = customer {
         for (key, row) in
             tx.scan_all::<Row>(&Key::audit_of(Relationship::named(tx, customer)?.id))?
@@ -300,7 +298,8 @@ pub(crate) fn list(
             Some(&index.clone().and(&after)),
             page.limit.saturating_add(1),
         )? {
-            let (key, from) = (row_at(&at), Timestamp::from_millis(!at.number(16)));
+            let key = row_at(&at);
+            let from = Timestamp::from_millis(!at.number(16));
             let Row { actor, lines } = tx.get(&key)?.unwrap_or_default();
             found.extend(
                 lines
@@ -438,7 +437,8 @@ mod tests {
     fn many_reads_push_out_no_line_and_lose_no_count_and_all_go_after_a_year() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let (mut audit, person) = (Audit::default(), peers[0].ours);
+            let mut audit = Audit::default();
+            let person = peers[0].ours;
             tx.now.wall = tx.wall().after(KEPT_FOR);
             let began = tx.wall();
             for _ in 0..200 {
@@ -471,7 +471,8 @@ mod tests {
     fn an_erasure_also_takes_the_lines_that_wait_in_memory() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let (mut audit, person) = (Audit::default(), peers[0].ours);
+            let mut audit = Audit::default();
+            let person = peers[0].ours;
             read(&mut audit, tx, person, ActorKind::Login);
             read(&mut audit, tx, person, ActorKind::Key);
             assert_eq!((rows(tx), audit.waiting.len()), ([1, 2], 1));

@@ -91,10 +91,8 @@ impl Claim {
             Some(old) => old.remove(tx, self.id)?,
             None => {}
         }
-        let (until, feed) = (
-            tx.wall().after(KEPT_FOR),
-            Head::find(tx)?.unwrap_or_default().last,
-        );
+        let until = tx.wall().after(KEPT_FOR);
+        let feed = Head::find(tx)?.unwrap_or_default().last;
         let row = Row {
             key: self.key,
             request: self.request,
@@ -239,10 +237,8 @@ mod tests {
         Ours::with(Side::Inviter, &[], PeerState::Paired)
             .0
             .sees(|tx| {
-                let (one, feed) = (
-                    claim(1, 1),
-                    Head::find(tx).unwrap().unwrap_or_default().last,
-                );
+                let one = claim(1, 1);
+                let feed = Head::find(tx).unwrap().unwrap_or_default().last;
                 one.write(tx).unwrap();
                 assert_eq!(find(tx, one), Found::Done { feed, answer: None });
                 assert_eq!(

@@ -62,7 +62,8 @@ impl Coded for Mark {}
 
 impl Download {
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let (mut all, mut after) = (Vec::new(), None);
+        let mut all = Vec::new();
+        let mut after = None;
         while let Some((key, download)) = tx
             .scan::<Self>(&Key::table(Table::Downloads), after.as_ref(), 1)?
             .pop()

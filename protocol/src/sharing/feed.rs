@@ -200,7 +200,8 @@ impl Task for ReadFeed {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<FeedPage> {
         let head = Head::of(tx)?;
         let known = self.after.filter(|cursor| head.knows(*cursor));
-        let (mut cursor, mut people) = (known.unwrap_or(head.at(0)), Vec::new());
+        let mut cursor = known.unwrap_or(head.at(0));
+        let mut people = Vec::new();
         let page = after(tx, cursor.position, self.limit.min(PAGE_MAX))?;
         tx.prefetch([Table::Chosen], page.iter().map(|(_, person)| *person))?;
         for (position, person) in page {
@@ -278,7 +279,8 @@ impl Task for ListPeople {
             Some(number) => Chosen::holders(tx, number)?,
             None => {
                 // Each customer's last deed stands behind their row.
-                let (after, most) = (self.after.map(Key::last_deed), self.limit.saturating_mul(2));
+                let after = self.after.map(Key::last_deed);
+                let most = self.limit.saturating_mul(2);
                 let rows = tx.scan_raw(&Key::table(Table::Listed), after.as_ref(), most)?;
                 let mut ids = Vec::from_iter(
                     rows.iter()
@@ -288,10 +290,8 @@ impl Task for ListPeople {
                 ids
             }
         };
-        let (ids, mut people) = (
-            ids.into_iter().filter(|id| Some(*id) > self.after),
-            Vec::new(),
-        );
+        let ids = ids.into_iter().filter(|id| Some(*id) > self.after);
+        let mut people = Vec::new();
         tx.prefetch(
             [Table::Chosen, Table::Relationships],
             ids.clone().take(self.limit),
@@ -372,7 +372,8 @@ pub(crate) fn did(
         ActivityKind::TookBack => last(ActivityKind::Lent),
         _ => None,
     };
-    let (same, undone_at) = (last(deed).cloned(), undone.map(|(_, one)| one.at));
+    let same = last(deed).cloned();
+    let undone_at = undone.map(|(_, one)| one.at);
     let key = match same {
         Some((key, earlier)) => {
             if earlier.at.day() == activity.at.day() && undone_at <= Some(earlier.at) {

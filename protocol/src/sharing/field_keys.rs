@@ -42,7 +42,8 @@ pub(crate) fn send_keys(
     grant: &mut Grant,
     places: &[u16],
 ) -> StepResult<()> {
-    let (mut names, mut keys) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut keys = Vec::new();
     for place in places {
         let epoch = grant.selectors[usize::from(*place)].epoch;
         if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *place, epoch))? {

@@ -178,10 +178,8 @@ fn write(
     let delivery = acceptance::advance(tx)?;
     let source = format!("{SOURCE_PREFIX}{}", giver.petname);
     for (path, value) in values {
-        let (of_record, of_field) = (
-            key(tx, &path.record, &FieldName::id()),
-            key(tx, &path.record, &path.field),
-        );
+        let of_record = key(tx, &path.record, &FieldName::id());
+        let of_field = key(tx, &path.record, &path.field);
         let row = record::row_of(tx, &path.record)?;
         if row.is_some() && !tx.has(&of_record)? {
             // The person made a record of this name, perhaps by importing an export.
@@ -232,7 +230,8 @@ pub(crate) fn keep_answer(
         .iter()
         .map(Grant::scoped)
         .collect();
-    let (mut paths, mut new) = (Vec::new(), Vec::new());
+    let mut paths = Vec::new();
+    let mut new = Vec::new();
     for (theirs, pseudonym, value) in values {
         let column = Selector::Column {
             kind: theirs.record.kind.clone(),
@@ -344,7 +343,8 @@ pub(crate) fn remove(
                 kind: row.kind,
                 id: row.id,
             };
-            let (whose, mut fields) = (about::whose(tx, &record)?, Vec::new());
+            let whose = about::whose(tx, &record)?;
+            let mut fields = Vec::new();
             for field in row
                 .fields
                 .iter()

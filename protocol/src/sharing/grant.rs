@@ -356,7 +356,8 @@ impl Grant {
         } else {
             peer.their_log
         };
-        let (selector, agreement) = (self.selector(place), &self.agreement);
+        let selector = self.selector(place);
+        let agreement = &self.agreement;
         CellPlace {
             relationship: &peer.tag,
             log,
@@ -404,7 +405,8 @@ impl Grant {
                 .filter(|lent| lent.taken_back.is_some() == taken);
             chosen.map(|lent| lent.selector.clone()).collect::<Vec<_>>()
         };
-        let (live, taken_back) = (selectors(false), selectors(true));
+        let live = selectors(false);
+        let taken_back = selectors(true);
         let all_taken = live.is_empty();
         GrantView {
             recipients: self.recipients.clone(),

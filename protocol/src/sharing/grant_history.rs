@@ -45,7 +45,8 @@ pub(crate) fn of_selectors(
         .iter()
         .filter_map(|place| Some(grant.selectors.get(*place)?.selector.text()))
         .collect();
-    let (peer, grant) = (Some(peer.petname.clone()), Some(grant.shown.to_string()));
+    let peer = Some(peer.petname.clone());
+    let grant = Some(grant.shown.to_string());
     tx.happened(WatchEvent {
         peer,
         grant,

@@ -198,7 +198,8 @@ pub fn cells(
     let mut sealed = payload.into_iter();
     let mut keys: BTreeMap<(u16, u32), Option<SecretKey>> = BTreeMap::new();
     let mut gone = Vec::new();
-    let (mut given, mut replaced) = (Vec::new(), Vec::new());
+    let mut given = Vec::new();
+    let mut replaced = Vec::new();
     for cell in &order.body().cells {
         let arrived = if cell.gone {
             None
@@ -211,7 +212,8 @@ pub fn cells(
         if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
             continue;
         }
-        let (selector, newest_epoch) = (lent.selector.clone(), lent.epoch);
+        let selector = lent.selector.clone();
+        let newest_epoch = lent.epoch;
         let key = Key::cell(grant.scoped(), cell.selector, cell.record);
         let held = match tx.get_raw(&key)? {
             Some(stored) => Some(HeldCell::read(&stored)?.age()),

@@ -120,7 +120,8 @@ impl Setting {
 
     /// Leaves the former database, which the node has emptied, and shreds its URL.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let (had_one, review) = (tx.has(&Stored::key())?, Unreviewed::of(tx)?);
+        let had_one = tx.has(&Stored::key())?;
+        let review = Unreviewed::of(tx)?;
         if review.mirror {
             Unreviewed {
                 mirror: false,
@@ -230,10 +231,8 @@ impl Task for ReadMirror {
         let number = shared::shard(tx)?
             .filter(|shard| *shard > 0)
             .map(|shard| format!("-{shard}"));
-        let (head, node) = (
-            Head::of(tx)?,
-            id::long("", &tx.writer_tag()) + &number.unwrap_or_default(),
-        );
+        let head = Head::of(tx)?;
+        let node = id::long("", &tx.writer_tag()) + &number.unwrap_or_default();
         let Some(Stored {
             url,
             progress,
@@ -252,10 +251,8 @@ impl Task for ReadMirror {
         };
         let progress = progress.filter(|progress| head.knows(progress.cursor));
         let next = if is_outdated { Setting::of(tx)? } else { None };
-        let (except, is_unreviewed) = (
-            System::named(tx, MIRROR)?.except,
-            Unreviewed::of(tx)?.mirror,
-        );
+        let except = System::named(tx, MIRROR)?.except;
+        let is_unreviewed = Unreviewed::of(tx)?.mirror;
         Ok(MirrorView {
             node,
             url: Some(url),

@@ -441,10 +441,8 @@ mod tests {
     fn a_page_or_a_record_of_a_long_column_reads_no_more_than_it_shows() {
         let (mut ours, _) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let (grant, kind) = (
-                Scoped::from_stored([1; 16]),
-                Kind::parse("transaction").unwrap(),
-            );
+            let grant = Scoped::from_stored([1; 16]);
+            let kind = Kind::parse("transaction").unwrap();
             let records: Vec<Pseudonym> = (0..9)
                 .map(|number| Pseudonym::from_bytes([number * 28; 16]))
                 .collect();
@@ -464,13 +462,11 @@ mod tests {
                 "where it stands among them is not looked for"
             );
             let one = |id: &str| {
-                let (only, page) = (
-                    named(id).parse().unwrap(),
-                    Page {
-                        limit: usize::MAX - 1,
-                        after: None,
-                    },
-                );
+                let only = named(id).parse().unwrap();
+                let page = Page {
+                    limit: usize::MAX - 1,
+                    after: None,
+                };
                 held_of_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
             };
             assert_eq!(one(&records[6].long()), records[6..7]);

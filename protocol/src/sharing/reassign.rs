@@ -45,7 +45,8 @@ pub(crate) fn records(
     }
     let mut under_way = flight::under_way(tx, losers)?;
     for (record, now) in records {
-        let (before, all) = (whose(tx, record)?, record::all_of(tx, record)?);
+        let before = whose(tx, record)?;
+        let all = record::all_of(tx, record)?;
         if before == *now {
             continue;
         }

@@ -51,7 +51,8 @@ impl Summary {
             "months" => Some(Self::Months),
             name => {
                 let (year, month) = name.strip_prefix("month_")?.split_once('_')?;
-                let (year, month) = (year.parse().ok()?, month.parse().ok()?);
+                let year = year.parse().ok()?;
+                let month = month.parse().ok()?;
                 let is_month = (1900..2200).contains(&year) && (1..=12).contains(&month);
                 (is_month && name == format!("month_{year}_{month:02}"))
                     .then_some(Self::Month { year, month })
@@ -74,7 +75,8 @@ impl Task for Renew {
         if row.is_none() && self.0.is_empty() {
             return Ok(());
         }
-        let (mut asks, mut grants) = (Ask::all_open(tx)?, Grant::all_open(tx)?);
+        let mut asks = Ask::all_open(tx)?;
+        let mut grants = Grant::all_open(tx)?;
         asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
         grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
         let is_free = |path: &FieldPath| {

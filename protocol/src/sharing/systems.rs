@@ -181,7 +181,8 @@ impl System {
 
     /// Takes back all that it confirmed.
     pub(crate) fn begin_again(mut self, tx: &mut Tx<'_>) {
-        (self.done, self.except) = (0, Vec::new());
+        self.done = 0;
+        self.except = Vec::new();
         self.save(tx);
     }
 }
@@ -337,7 +338,8 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
 
 /// One step of that job. Returns where to go on.
 pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
-    let (systems, after) = (System::all(tx)?, after.map(Key::from_stored));
+    let systems = System::all(tx)?;
+    let after = after.map(Key::from_stored);
     let rows = tx.scan::<HeldPurge>(
         &Key::table(Table::HeldPurges),
         after.as_ref(),
@@ -546,7 +548,8 @@ impl Task for ListSystems {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<SystemView>> {
         const COUNTED_MAX: usize = 100_000;
-        let (head, mut views) = (Head::of(tx)?, Vec::new());
+        let head = Head::of(tx)?;
+        let mut views = Vec::new();
         for system in System::all(tx)? {
             let listed =
                 |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
@@ -706,7 +709,8 @@ impl Task for ChangeWebhook {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<SecretChange> {
         not_the_mirror(&self.system)?;
-        let (mut system, now) = (System::named(tx, &self.system)?, tx.wall());
+        let mut system = System::named(tx, &self.system)?;
+        let now = tx.wall();
         let former = &mut system.former_secrets;
         former.retain(|former| now < former.until);
         let url = self
@@ -775,7 +779,8 @@ mod tests {
                 .add(tx);
                 for secret in ["b", "c"] {
                     tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
-                    let (system, secret) = ("crm".into(), secret.into());
+                    let system = "crm".into();
+                    let secret = secret.into();
                     ChangeWebhook {
                         system,
                         url: None,

@@ -84,7 +84,8 @@ impl Coded for Proposal {}
 
 impl Proposal {
     fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
-        let (is_ours, kept_until) = (!about::is_companys(tx)?, tx.wall().after(PROOF_KEPT));
+        let is_ours = !about::is_companys(tx)?;
+        let kept_until = tx.wall().after(PROOF_KEPT);
         let mut new = Self {
             relationship: peer.id,
             shown: body.id(),
@@ -254,7 +255,8 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>>
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
-    let (own, theirs) = (log::own(tx, peer)?, log::theirs(tx, peer)?);
+    let own = log::own(tx, peer)?;
+    let theirs = log::theirs(tx, peer)?;
     // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
     // deleted early.
     for sequence in (1..own.next).rev().take(256) {
@@ -303,7 +305,8 @@ impl Case for Proposal {
     /// Deletes it, unless the agreement or a loan under it is active or ended less than five years
     /// ago.
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
+        let now = tx.wall();
+        let mut loans = Grant::with(tx, peer.id)?;
         loans.retain(|loan| Some(loan.agreement) == self.agreement);
         let end = [self.body.until, closed_at(tx, peer)?]
             .into_iter()

@@ -144,13 +144,11 @@ pub(crate) fn report_passed(
     places: &[u16],
     [to, reason]: [&str; 2],
 ) -> StepResult<()> {
-    let (at, note) = (
-        tx.wall(),
-        UseNote {
-            reason: reason.to_owned(),
-            kept: false,
-        },
-    );
+    let at = tx.wall();
+    let note = UseNote {
+        reason: reason.to_owned(),
+        kept: false,
+    };
     let mut lines = Vec::new();
     for &selector in places {
         grant.note_passed(to, selector, at);
@@ -213,10 +211,8 @@ pub(crate) fn downloaded_in(names: &Names<'_, '_>, wire: &WireBody) -> StoreResu
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
 pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
     for place in places {
-        let (key, now) = (
-            Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG),
-            tx.wall(),
-        );
+        let key = Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG);
+        let now = tx.wall();
         let before = tx.get(&key)?.unwrap_or(Count {
             count: 0,
             from: now,
@@ -240,10 +236,8 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> 
 /// The note lies among the counts. A mirror's first fill writes one for every loan, and new rows
 /// share the database's pages, while those of grants lie scattered.
 pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
-    let (key, now) = (
-        Key::uses(grant.relationship, grant.id, 0, KEPT_TAG),
-        tx.wall(),
-    );
+    let key = Key::uses(grant.relationship, grant.id, 0, KEPT_TAG);
+    let now = tx.wall();
     if !tx.has(&key)? {
         tx.put(
             &key,
@@ -438,7 +432,8 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
 /// goes into the next report.
 fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> StoreResult<()> {
     for mut grant in Grant::open_with(tx, peer.id)? {
-        let (places, at) = (grant.live_selectors(), tx.wall());
+        let places = grant.live_selectors();
+        let at = tx.wall();
         if grant.kept == Kept::Untold && lines.len() + places.len() <= SELECTORS_MAX {
             lines.extend(places.into_iter().map(|selector| {
                 let purpose = grant.purpose.clone();

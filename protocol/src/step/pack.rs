@@ -150,14 +150,16 @@ impl Pack {
         };
         let mut left = plain.strip_prefix(&VERSION)?;
         let first = tag(&mut left)?;
-        let (mut shapes, mut members) = (Vec::new(), Vec::with_capacity(64));
+        let mut shapes = Vec::new();
+        let mut members = Vec::with_capacity(64);
         while !left.is_empty() {
             let tag = tag(&mut left)?;
             let number = usize::from(*left.split_off_first()?);
             if number == shapes.len() {
                 shapes.push(part(&mut left)?);
             }
-            let (shape, rest) = (shapes.get(number)?.clone(), part(&mut left)?);
+            let shape = shapes.get(number)?.clone();
+            let rest = part(&mut left)?;
             members.push(Member {
                 tag,
                 bytes: Rc::clone(plain),
@@ -205,7 +207,8 @@ fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128,
 
 /// An upper bound of the size of a pack of these members. Counting stops once that is too large.
 fn measure(members: &[Member]) -> usize {
-    let (mut size_bytes, mut shapes) = (VERSION.len() + TAG_BYTES, Vec::new());
+    let mut size_bytes = VERSION.len() + TAG_BYTES;
+    let mut shapes = Vec::new();
     for member in members {
         let (_, new) = number_of(member.shape(), &mut shapes);
         size_bytes += member.size_bytes() + new.map_or(0, |shape| LENGTH_MAX_BYTES + shape.len());

@@ -260,7 +260,9 @@ impl<'a> Tx<'a> {
         &mut self,
         part: impl FnOnce(&mut Self) -> StepResult<T>,
     ) -> StepResult<T> {
-        let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
+        let batch = self.batch.clone();
+        let effects = self.effects.len();
+        let notes = self.notes.len();
         let packs = self.packs.clone();
         part(self).inspect_err(|_| {
             self.packs = packs;
@@ -507,10 +509,8 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub fn record_tag(&self, record: &RecordPath) -> [u8; 16] {
         // No part holds a zero byte, so that parts cannot run into each other.
-        let (kind, id) = (
-            record.kind.as_str().as_bytes(),
-            record.id.as_str().as_bytes(),
-        );
+        let kind = record.kind.as_str().as_bytes();
+        let id = record.id.as_str().as_bytes();
         hmac16(self.vault.index_key(), &[b"record", &[0], kind, &[0], id])
     }
 
@@ -675,7 +675,8 @@ mod tests {
     fn a_row_opens_in_its_own_place_alone() {
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.sees(|tx| {
-            let (own, other) = (Key::meta("own"), Key::meta("other"));
+            let own = Key::meta("own");
+            let other = Key::meta("other");
             tx.put(
                 &own,
                 &Counts {

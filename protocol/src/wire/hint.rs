@@ -67,7 +67,8 @@ fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
 /// The hint that one side sends at this moment.
 #[must_use]
 pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -> Vec<u8> {
-    let (tag, expires) = (tag(hint_key, hour(now), from_inviter), now.after(LIFETIME));
+    let tag = tag(hint_key, hour(now), from_inviter);
+    let expires = now.after(LIFETIME);
     let mut bytes = vec![0; HINT_BYTES];
     bytes[0..2].copy_from_slice(&VERSION.to_le_bytes());
     bytes[2..18].copy_from_slice(&tag);

@@ -539,7 +539,8 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
 }
 
 fn wished() -> offers::Wished {
-    let (terms, area) = (negotiation(&[], false).first.clauses, posts::area("FR-69"));
+    let terms = negotiation(&[], false).first.clauses;
+    let area = posts::area("FR-69");
     offers::Wished {
         wish: bytes16("wish").into(),
         category: Category::Energy,
@@ -550,7 +551,8 @@ fn wished() -> offers::Wished {
 }
 
 fn offered() -> offers::Offered {
-    let (id, wish) = (bytes16("offer").into(), Some(bytes16("wish").into()));
+    let id = bytes16("offer").into();
+    let wish = Some(bytes16("wish").into());
     offers::Offered {
         id,
         wish,
@@ -560,12 +562,11 @@ fn offered() -> offers::Offered {
 }
 
 fn right_requested(path: &str) -> rights::Requested {
-    let (paths, text, asked) = (
-        vec!["contact/me".into(), path.into()],
-        "I moved".into(),
-        at(1_795_000_000_000),
-    );
-    let (request, right) = (bytes16("request").into(), rights::Right::Erase);
+    let paths = vec!["contact/me".into(), path.into()];
+    let text = "I moved".into();
+    let asked = at(1_795_000_000_000);
+    let request = bytes16("request").into();
+    let right = rights::Right::Erase;
     rights::Requested {
         request,
         right,
@@ -583,7 +584,8 @@ fn right_answered(told: usize) -> rights::Answered {
         text: "kept".into(),
         told: vec!["Post".into(); told],
     };
-    let (request, step) = (bytes16("request").into(), rights::Step::Partly);
+    let request = bytes16("request").into();
+    let step = rights::Step::Partly;
     rights::Answered {
         request,
         step,

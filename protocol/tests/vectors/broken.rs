@@ -630,7 +630,8 @@ pub fn odd(log: &Log) -> Vec<Case> {
             ..city.clone()
         },
     );
-    let (one, two) = (Cell::amount(1, 9, "1"), Cell::amount(2, 9, "1"));
+    let one = Cell::amount(1, 9, "1");
+    let two = Cell::amount(2, 9, "1");
     moved("a cell of another record", 1, &one, &two);
     says(
         "two cells in each other's place",

@@ -30,10 +30,8 @@ fn a_counter_code_keeps_to_its_vector() {
     )
     .unwrap();
     let secret = |name| XWingSecret::from_bytes(&bytes32(name));
-    let (receiver, other_receiver) = (
-        secret("receiver").public(),
-        secret("other receiver").public(),
-    );
+    let receiver = secret("receiver").public();
+    let other_receiver = secret("other receiver").public();
     let invitation = Invitation::named(
         bytes32("bundle hash"),
         Vec::new(),

@@ -73,7 +73,8 @@ fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
 #[test]
 fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let signer = SigningIdentity::from_bytes(&bytes32("domain key"));
-    let (domain, key) = ("shop.example".to_owned(), signer.public().to_bytes());
+    let domain = "shop.example".to_owned();
+    let key = signer.public().to_bytes();
     let mut proof = DomainProof {
         domain,
         key,
@@ -86,10 +87,8 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             &proof.statement(&tag(), Role::Inviter),
         )
         .to_vec();
-    let (restorer, log) = (
-        SigningIdentity::from_bytes(&bytes32("restore key")),
-        bytes16("restored log"),
-    );
+    let restorer = SigningIdentity::from_bytes(&bytes32("restore key"));
+    let log = bytes16("restored log");
     let offer = Offer {
         log: LogId::from_bytes(log),
         chain: bytes32("restored chain"),
@@ -150,11 +149,9 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         until: Some(at(2_000_000_000_000)),
     };
     let covered = |ground: &str| {
-        let (kind, until, ground) = (
-            kept.kind.clone(),
-            Some(at(2_000_000_000_000)),
-            ground.to_owned(),
-        );
+        let kind = kept.kind.clone();
+        let until = Some(at(2_000_000_000_000));
+        let ground = ground.to_owned();
         let keeps = SystemKeeps {
             kind: kind.clone(),
             records: 3,

@@ -174,7 +174,8 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
     }
 
     let mut reads = Vec::new();
-    let (day, lease) = (86_400_000, 604_800_000);
+    let day = 86_400_000;
+    let lease = 604_800_000;
     let moments = [
         ("no head yet", None, NOW, "lease_over"),
         ("at once", Some(T0 + 5_000), T0 + 5_000, "read"),
@@ -245,10 +246,8 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
     // One more entry, and a head over it from a clock that was set back meanwhile.
     let mut home = log.received(COUNT);
     take_head(&mut home, &log, COUNT, T0 + 5_000);
-    let (relationship, longer) = (
-        home.relationship(),
-        signed(head(&log, COUNT + 1, T0 + 4_000)),
-    );
+    let relationship = home.relationship();
+    let longer = signed(head(&log, COUNT + 1, T0 + 4_000));
     let became = home.step(NOW, &mut Stuck(STUCK), |tx| {
         log::receive(tx, &relationship, &log.entries[COUNT])?;
         log::receive_head(tx, &relationship, &longer)

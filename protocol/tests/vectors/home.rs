@@ -98,7 +98,8 @@ impl Home {
             Side::Inviter => ("lender", "holder"),
             Side::Scanner => ("holder", "lender"),
         };
-        let (mine, theirs) = (Identity::of(my_name), Identity::of(their_name));
+        let mine = Identity::of(my_name);
+        let theirs = Identity::of(their_name);
         let mut rng = Stuck(STUCK);
         let (vault, _) = Vault::create(Protection::None, &mut rng);
         let mut home = Self {

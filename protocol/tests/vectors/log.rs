@@ -442,7 +442,8 @@ impl Log {
             making: Vec::new(),
             entries: Vec::new(),
         };
-        let (mut chain, mut previous) = (*schedule().chain_inviter.to_bytes(), [0; 32]);
+        let mut chain = *schedule().chain_inviter.to_bytes();
+        let mut previous = [0; 32];
         for (sequence, said) in (1..).zip(log.said.clone()) {
             let making = Making {
                 name: said.name.to_owned(),

@@ -189,11 +189,9 @@ struct Invited {
 
 impl Invited {
     fn new() -> Self {
-        let (mut home, mut pairings, mut rng) = (
-            Home::of(Side::Inviter),
-            Pairings::default(),
-            TestRng::seeded(11),
-        );
+        let mut home = Home::of(Side::Inviter);
+        let mut pairings = Pairings::default();
+        let mut rng = TestRng::seeded(11);
         let addresses = [ADDRESS.to_owned()];
         let lifetime = Duration::from_secs(120);
         let (_, text, _) = home

@@ -37,10 +37,8 @@ pub fn offer() -> Offer {
         to_minute: 6 * 60,
     };
     let rates = [(night, Rate::EVERY_DAY), (Hours::Meter, 0x60)];
-    let (min, answer) = (
-        Some(Decimal::new(2_000, 0)),
-        "answer/energy/yearly".to_owned(),
-    );
+    let min = Some(Decimal::new(2_000, 0));
+    let answer = "answer/energy/yearly".to_owned();
     Offer {
         name: "Night".into(),
         category: Category::Energy,
@@ -140,10 +138,8 @@ fn signed(offer: Offer, wish: Option<Hash>) -> SignedOffer {
 }
 
 fn quote(domain: &str, inside: &SignedOffer, to: &Wish) -> Quote {
-    let (wish, envelope) = (
-        wish().hash(),
-        Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap(),
-    );
+    let wish = wish().hash();
+    let envelope = Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap();
     Quote {
         seller: seller(domain, Quote::SIGNED_AS, &(&wish, &envelope)),
         wish,
@@ -206,10 +202,8 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
     let wish_with = |change: fn(&mut Wish)| Post::Wish(changed(wish(), change)).encode();
     let posted = |signed: SignedOffer| Post::Offer(Box::new(signed)).encode();
     let offer_with = |change: fn(&mut Offer)| posted(signed(changed(offer(), change), None));
-    let (good_wish, good_quote) = (
-        wish_with(|_| ()),
-        quote(DOMAIN, &signed(offer(), Some(wish().hash())), &wish()),
-    );
+    let good_wish = wish_with(|_| ());
+    let good_quote = quote(DOMAIN, &signed(offer(), Some(wish().hash())), &wish());
     vec![
         (
             "version 0",
@@ -319,10 +313,8 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
 
 #[test]
 fn posts_keep_to_their_vectors() {
-    let (inside, good_wish) = (
-        signed(offer(), Some(wish().hash())),
-        Post::Wish(wish()).encode(),
-    );
+    let inside = signed(offer(), Some(wish().hash()));
+    let good_wish = Post::Wish(wish()).encode();
     let sealed =
         |domain, inside: &SignedOffer| Post::Quote(quote(domain, inside, &wish())).encode();
     let others = [

@@ -181,10 +181,8 @@ fn recalls() -> Value {
 
 #[test]
 fn boxes_and_kept_messages_keep_to_their_vectors() {
-    let (seed, market) = (
-        boxes::seed(&bytes32("signing")),
-        MarketUrl::parse("market.example").unwrap(),
-    );
+    let seed = boxes::seed(&bytes32("signing"));
+    let market = MarketUrl::parse("market.example").unwrap();
     let secret = BoxSecret::at(&seed, &market);
     let [writers_log, readers_log] =
         ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));

@@ -13,19 +13,16 @@ use crate::{Stuck, bodies::at, bytes16, bytes32, check, hex, home::tag, shown};
 
 #[test]
 fn requests_and_a_sealed_part_keep_to_their_vectors() {
-    let (seed, request) = (bytes32("answer key"), bytes16("request").into());
-    let (secret, place) = (
-        || XWingSecret::from_bytes(&seed),
-        Place {
-            tag: &tag(),
-            request,
-            part: 1,
-        },
-    );
-    let (path, pseudonym) = (
-        "order/7/item".parse().unwrap(),
-        Some(bytes16("pseudonym").into()),
-    );
+    let seed = bytes32("answer key");
+    let request = bytes16("request").into();
+    let secret = || XWingSecret::from_bytes(&seed);
+    let place = Place {
+        tag: &tag(),
+        request,
+        part: 1,
+    };
+    let path = "order/7/item".parse().unwrap();
+    let pseudonym = Some(bytes16("pseudonym").into());
     let contents = Contents(vec![Item {
         path,
         pseudonym,
@@ -60,9 +57,11 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
         received: None,
         extended: false,
     });
-    let (mut requests, mut refused) = (Vec::new(), Vec::new());
+    let mut requests = Vec::new();
+    let mut refused = Vec::new();
     for body in bodies {
-        let (shown, body) = (shown(&body), Body::RightRequested(body));
+        let shown = shown(&body);
+        let body = Body::RightRequested(body);
         let mut bytes = body.encode();
         requests.push(json!({ "body": shown, "bytes": hex(&bytes) }));
         // Versions 1 and 2 change places.

@@ -54,7 +54,8 @@ struct Hello {
 
 impl Hello {
     fn good() -> Self {
-        let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
+        let lender = Identity::of("lender");
+        let holder = Identity::of("holder");
         Self {
             prologue: prologue(&holder, &lender, Role::Inviter, 0),
             psk: schedule().session_psk,
@@ -215,7 +216,8 @@ fn rng(name: &str) -> [u8; 32] {
 /// A restored lender's hello under the restore keys, and a message that offers a new log without
 /// entries.
 fn lender_was_put_back() -> Value {
-    let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
+    let lender = Identity::of("lender");
+    let holder = Identity::of("holder");
     let hello = Hello {
         prologue: prologue(&holder, &lender, Role::Inviter, RESTORE_GENERATION),
         psk: schedule().restore_psk,
@@ -261,7 +263,8 @@ fn lender_was_put_back() -> Value {
 }
 
 fn holder_asks() -> Value {
-    let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
+    let lender = Identity::of("lender");
+    let holder = Identity::of("holder");
     let mut home = Home::of(Side::Scanner);
     let relationship = home.relationship();
     let mut sessions = Sessions::default();
@@ -338,7 +341,8 @@ fn holder_asks() -> Value {
 }
 
 fn refused_hellos() -> Vec<Value> {
-    let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
+    let lender = Identity::of("lender");
+    let holder = Identity::of("holder");
     let good = Hello::good().start().1;
     let mut flipped = good.clone();
     flipped[40] ^= 1;

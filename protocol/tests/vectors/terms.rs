@@ -45,10 +45,8 @@ pub fn negotiation(verbs: &[Verb], for_ask: bool) -> Negotiation {
         steps: Vec::new(),
     };
     for (round, verb) in verbs.iter().enumerate() {
-        let (signer, time) = (
-            identity(["person", "company"][round % 2]),
-            at(1_795_000_000_000 + round as u64),
-        );
+        let signer = identity(["person", "company"][round % 2]);
+        let time = at(1_795_000_000_000 + round as u64);
         let statement = body.sign(&parties(), *verb, time, |bytes| {
             signer.sign(SIGNED_AS, bytes)
         });

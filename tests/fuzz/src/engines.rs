@@ -204,7 +204,8 @@ impl Play {
                 .crash_after(node, u64::from(script.byte().unwrap_or(0))),
             // What was on the line before, with one byte changed or none.
             10 | 11 => {
-                let (which, place) = (script.byte().unwrap_or(0), script.byte().unwrap_or(0));
+                let which = script.byte().unwrap_or(0);
+                let place = script.byte().unwrap_or(0);
                 let change = script.byte().unwrap_or(0);
                 let frames = self.world.wiretap.as_ref().map_or(0, Vec::len);
                 if frames == 0 {

@@ -57,10 +57,8 @@ fn is_explained(failure: &Failure) {
 
 /// An offer's file: what is read is written and read again as the same offer.
 pub fn offer_file(bytes: &[u8]) {
-    let (now, defaults) = (
-        Timestamp::from_millis(1_798_000_000_000),
-        offer::Defaults::default(),
-    );
+    let now = Timestamp::from_millis(1_798_000_000_000);
+    let defaults = offer::Defaults::default();
     match offer::read(bytes, now, &defaults) {
         Ok(read) => assert_eq!(
             offer::from_value(&offer::write(&read), now, &defaults),
@@ -241,10 +239,8 @@ pub fn mcp(bytes: &[u8]) {
         .build()
         .expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
-    let (client, mut lines) = (
-        Client::inside(allod_core::computer::COMPUTER),
-        String::new(),
-    );
+    let client = Client::inside(allod_core::computer::COMPUTER);
+    let mut lines = String::new();
     let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
     let (_, read) =
         runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });

@@ -180,10 +180,8 @@ impl Browser {
     #[must_use]
     pub fn webkit(place: &Path) -> Self {
         let mut screen = Running::start(Command::new("Xvfb").args(["-displayfd", "1"]));
-        let (display, port) = (
-            format!(":{}", screen.next_line().trim()),
-            free_port().to_string(),
-        );
+        let display = format!(":{}", screen.next_line().trim());
+        let port = free_port().to_string();
         let mut driver = Command::new("WebKitWebDriver");
         driver
             .arg(format!("--port={port}"))
@@ -541,10 +539,8 @@ impl Browser {
         } else {
             "guide/en"
         });
-        let (mut pages, picture) = (
-            fs::read_dir(&guide).expect("it has a guide").flatten(),
-            format!("pictures/{name}.webp"),
-        );
+        let mut pages = fs::read_dir(&guide).expect("it has a guide").flatten();
+        let picture = format!("pictures/{name}.webp");
         if !pages
             .any(|page| fs::read_to_string(page.path()).is_ok_and(|text| text.contains(&picture)))
         {

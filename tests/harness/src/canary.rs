@@ -45,7 +45,8 @@ pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
     let files = files(directory);
     assert!(!files.is_empty(), "{} holds no file", directory.display());
     let needles = Vec::from_iter(canaries.iter().flat_map(|canary| encodings(canary)));
-    let (search, mut found) = (Search::new(&needles), Vec::new());
+    let search = Search::new(&needles);
+    let mut found = Vec::new();
     for (path, bytes) in files {
         let name = path.to_string_lossy();
         let mut here = BTreeSet::from_iter(
@@ -99,7 +100,8 @@ impl<'a> Search<'a> {
                 .iter()
                 .all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0))
         );
-        let (mut begins, mut candidates) = (vec![false; 1 << 16], BTreeMap::<_, Vec<_>>::new());
+        let mut begins = vec![false; 1 << 16];
+        let mut candidates = BTreeMap::<_, Vec<_>>::new();
         for (index, needle) in needles.iter().enumerate() {
             begins[usize::from(needle[0]) << 8 | usize::from(needle[1])] = true;
             candidates
@@ -118,7 +120,9 @@ impl<'a> Search<'a> {
     #[must_use]
     pub fn matches(&self, bytes: &[u8]) -> Vec<(usize, usize)> {
         const PAGE: usize = 4_096;
-        let (begins, mut found, mut offset) = (self.begins.as_slice(), Vec::new(), 0);
+        let begins = self.begins.as_slice();
+        let mut found = Vec::new();
+        let mut offset = 0;
         // An unoptimised iterator would make several calls for each byte.
         while offset + 1 < bytes.len() {
             // Most of a process's memory, and much of a store's files, is zeros.

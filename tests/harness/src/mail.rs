@@ -103,7 +103,8 @@ impl MailServer {
 
     #[must_use]
     pub fn password(&self, address: &str) -> String {
-        let (all, key) = (self.read("passwords"), format!("{address}:{{PLAIN}}"));
+        let all = self.read("passwords");
+        let key = format!("{address}:{{PLAIN}}");
         all.lines()
             .find_map(|line| line.strip_prefix(&key))
             .expect("it has this mailbox")
@@ -134,13 +135,11 @@ impl MailServer {
         let file = self.place.path().join(format!("password-of-{address}"));
         fs::write(&file, self.password(address) + "\n").expect("ours");
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("ours");
-        let (
-            Self {
-                imaps, submission, ..
-            },
-            ca,
-            file,
-        ) = (self, self.ca.display(), file.display());
+        let Self {
+            imaps, submission, ..
+        } = self;
+        let ca = self.ca.display();
+        let file = file.display();
         let servers =
             format!("--imap imaps://localhost:{imaps} --smtp smtp://localhost:{submission}");
         super::words::words(&format!(

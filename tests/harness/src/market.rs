@@ -109,13 +109,11 @@ pub fn wish(number: u32, market: &MarketUrl) -> Vec<u8> {
 /// A signed quote with an empty envelope, which a market can't tell from a full one.
 #[must_use]
 pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
-    let (wish, envelope) = (
-        Post::hash(wish),
-        Envelope {
-            ciphertext: Vec::new(),
-            sealed: Vec::new(),
-        },
-    );
+    let wish = Post::hash(wish);
+    let envelope = Envelope {
+        ciphertext: Vec::new(),
+        sealed: Vec::new(),
+    };
     let key = seller_key(domain);
     let signature = key
         .sign(

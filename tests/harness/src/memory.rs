@@ -59,10 +59,8 @@ impl Memory {
         for line in maps.lines() {
             let (range, rest) = line.split_once(' ')?;
             let (from, to) = range.split_once('-')?;
-            let (from, to) = (
-                u64::from_str_radix(from, 16).ok()?,
-                u64::from_str_radix(to, 16).ok()?,
-            );
+            let from = u64::from_str_radix(from, 16).ok()?;
+            let to = u64::from_str_radix(to, 16).ok()?;
             if !rest.starts_with("rw") {
                 continue;
             }
@@ -85,7 +83,8 @@ impl Memory {
             needles.iter().all(|needle| needle.len() >= 8),
             "it is there by chance"
         );
-        let (search, mut found) = (Search::new(needles), vec![Vec::new(); needles.len()]);
+        let search = Search::new(needles);
+        let mut found = vec![Vec::new(); needles.len()];
         for (line, from, bytes) in &self.0 {
             for (needle, offset) in search.matches(bytes) {
                 found[needle].push(format!("{:#x} in {line}", from + offset as u64));

@@ -42,7 +42,8 @@ impl Network {
             return false;
         }
         (0..hosts).all(|host| {
-            let (name, outside) = (format!("an{tag}-{host}"), format!("av{tag}-{host}"));
+            let name = format!("an{tag}-{host}");
+            let outside = format!("av{tag}-{host}");
             self.hosts.push(name.clone());
             [
                 format!("netns add {name}"),

@@ -165,7 +165,8 @@ impl Node {
     /// # Panics
     /// When it does not come.
     pub fn awaits(&self, path: &str, peer: &str, value: &str) {
-        let (began, mut last) = (Instant::now(), None);
+        let began = Instant::now();
+        let mut last = None;
         while began.elapsed() < PATIENCE {
             let seen = self.reads(path, peer);
             if matches!(&seen, Ok(seen) if seen.as_str() == Some(value)) {
@@ -185,7 +186,8 @@ impl Node {
     /// # Panics
     /// When it is not.
     pub fn awaits_refusal(&self, path: &str, peer: &str, code: &str) -> Refused {
-        let (began, mut last) = (Instant::now(), None);
+        let began = Instant::now();
+        let mut last = None;
         while began.elapsed() < PATIENCE {
             match self.reads(path, peer) {
                 Err(refused) if refused.code == code => return refused,

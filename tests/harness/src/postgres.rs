@@ -68,7 +68,8 @@ impl Postgres {
     /// `synchronous_standby_names` is set.
     #[must_use]
     pub fn replica(&self) -> Self {
-        let (replica, url) = (Self::without_data(self.programs.clone()), self.url());
+        let replica = Self::without_data(self.programs.clone());
+        let url = self.url();
         replica
             .as_owner(
                 "pg_basebackup",

@@ -56,10 +56,8 @@ impl Running {
             }
         });
         let stderr = Arc::new(Mutex::new(Vec::new()));
-        let (mut pipe, collected) = (
-            child.stderr.take().expect("it is piped"),
-            Arc::clone(&stderr),
-        );
+        let mut pipe = child.stderr.take().expect("it is piped");
+        let collected = Arc::clone(&stderr);
         let (all_read, stderr_read) = channel();
         thread::spawn(move || {
             let _hangs_up = all_read;

@@ -4,7 +4,9 @@
 #[must_use]
 pub fn words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
-    let (mut word, mut begun, mut quoted) = (String::new(), false, false);
+    let mut word = String::new();
+    let mut begun = false;
+    let mut quoted = false;
     for character in line.chars() {
         match character {
             '\'' => {

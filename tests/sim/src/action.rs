@@ -763,7 +763,8 @@ impl Actors<'_> {
         if self.model.is_tampered(person) {
             return;
         }
-        let (all, lent) = (asked.len(), if only.is_empty() { asked } else { only });
+        let all = asked.len();
+        let lent = if only.is_empty() { asked } else { only };
         let state = if lent.len() < all {
             AskState::Partly
         } else {
@@ -870,7 +871,8 @@ impl Actors<'_> {
         {
             return;
         }
-        let (name, text) = (self.world.name(reader), text_of(&read.value));
+        let name = self.world.name(reader);
+        let text = text_of(&read.value);
         if path.field.is_id() {
             assert_eq!(
                 text,

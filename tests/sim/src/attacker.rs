@@ -287,7 +287,8 @@ pub fn try_all<'a>(
     keys: &[SecretKey],
     cells: impl IntoIterator<Item = &'a SealedCell>,
 ) -> (Vec<(SealedCell, Vec<u8>)>, u64) {
-    let (mut opened, mut tries) = (Vec::new(), 0);
+    let mut opened = Vec::new();
+    let mut tries = 0;
     for cell in cells {
         for key in keys {
             tries += 1;

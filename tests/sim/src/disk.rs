@@ -143,7 +143,8 @@ impl SimDisk {
 
     /// Clears pending failures.
     pub fn forgive(&mut self) {
-        (self.refuse_next, self.refuse_vault) = (None, None);
+        self.refuse_next = None;
+        self.refuse_vault = None;
     }
 
     /// Starts or stops lying. Stopping syncs all unsynced commits.

@@ -130,7 +130,8 @@ impl Evil {
                 &mut rng,
             )
             .expect("real keys start a handshake");
-            let (route, generation) = (keys.their_route, keys.generation);
+            let route = keys.their_route;
+            let generation = keys.generation;
             (
                 initiator,
                 SessionRequest::Hello {
@@ -176,10 +177,8 @@ impl Evil {
     /// If its own home cannot be read.
     pub fn begins(&mut self, world: &mut World, under: Option<LogId>) {
         let petname = called(world, self.node, self.victim);
-        let (vault, now) = (
-            world.nodes[self.node.0].vault(),
-            world.nodes[self.node.0].now(world.now_us),
-        );
+        let vault = world.nodes[self.node.0].vault();
+        let now = world.nodes[self.node.0].now(world.now_us);
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");
@@ -237,10 +236,8 @@ impl Evil {
         change: impl FnOnce(&mut Tx<'_>, &Relationship) -> T,
     ) -> T {
         let petname = called(world, self.node, self.victim);
-        let (vault, now) = (
-            world.nodes[self.node.0].vault(),
-            world.nodes[self.node.0].now(world.now_us),
-        );
+        let vault = world.nodes[self.node.0].vault();
+        let now = world.nodes[self.node.0].now(world.now_us);
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");

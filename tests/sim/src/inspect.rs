@@ -374,10 +374,8 @@ impl World {
         self.inspect(id, |tx| {
             let confirmed = |one: &Relationship| one.tag == *tag && one.state != PeerState::Pending;
             let relationship = intact(Relationship::all(tx)).into_iter().find(confirmed)?;
-            let (own, their) = (
-                intact(log::own(tx, &relationship)),
-                intact(log::theirs(tx, &relationship)),
-            );
+            let own = intact(log::own(tx, &relationship));
+            let their = intact(log::theirs(tx, &relationship));
             let asks = intact(Ask::all(tx)).into_iter();
             Some(Side {
                 state: relationship.state,

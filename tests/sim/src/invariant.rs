@@ -225,10 +225,8 @@ fn check_cell(
     let Some(text) = text.filter(|_| !path.field.is_id()) else {
         return;
     };
-    let (history, lost) = (
-        model.history(facts.owner, &path),
-        model.lost(facts.owner, &path),
-    );
+    let history = model.history(facts.owner, &path);
+    let lost = model.lost(facts.owner, &path);
     // A cell carries its grant's counter, so the owner's version is recognised by its text.
     let matching = |versions: &[Version]| -> Vec<Version> {
         versions
@@ -237,7 +235,8 @@ fn check_cell(
             .cloned()
             .collect()
     };
-    let (present, lost) = (matching(history), matching(lost));
+    let present = matching(history);
+    let lost = matching(lost);
     if present.is_empty() && lost.is_empty() {
         panic!("I5: {name} holds version {version} of {path}, which its owner never wrote");
     }
@@ -388,7 +387,8 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
             |node: &NodeId| !model.is_tampered(*node) && !model.restored_us.contains_key(node);
         if [node, facts.peer].iter().all(as_it_was) {
             for (place, lent) in (0..).zip(&row.selectors).filter(|(_, lent)| lent.purged) {
-                let (peer, selector) = (world.name(facts.peer), &lent.selector);
+                let peer = world.name(facts.peer);
+                let selector = &lent.selector;
                 let kept = world.has_key(facts.peer, facts.id, place);
                 assert!(
                     !kept,

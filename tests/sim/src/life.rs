@@ -92,7 +92,8 @@ impl Life {
             world.wiretap = Some(Vec::new());
         }
         let most = if seed % 50 == 49 { 10 } else { 3 };
-        let (persons, vendors) = (rng.between(1, most), rng.between(1, most));
+        let persons = rng.between(1, most);
+        let vendors = rng.between(1, most);
         let mut market_rng = TestRng::stream(seed, "markets");
         let mut reach = |usual, number| {
             temper_of(seed).map_or(usual, |_| markets::reach(&mut market_rng, number))
@@ -621,7 +622,8 @@ impl Life {
                 if self.model.is_tampered(other) {
                     continue;
                 }
-                let (name, peer) = (self.world.name(*id), self.world.name(other));
+                let name = self.world.name(*id);
+                let peer = self.world.name(other);
                 assert_ne!(
                     known.state,
                     PeerState::Frozen,
@@ -660,7 +662,8 @@ impl Life {
             let node = &self.world.nodes[node.0];
             node.kind == NodeKind::Person || matches!(node.reach, Reach::Anyone | Reach::Public)
         };
-        let (there, back) = (self.finds(one, other, tag), self.finds(other, one, tag));
+        let there = self.finds(one, other, tag);
+        let back = self.finds(other, one, tag);
         there && (back || calls(one)) || back && calls(other)
     }
 
@@ -691,7 +694,8 @@ impl Life {
                 let ended = there.state == PeerState::Closed;
                 let calls = self.world.nodes[away.0].kind == NodeKind::Person
                     && self.finds(away, back, tag);
-                let (back_name, name) = (self.world.name(back), self.world.name(away));
+                let back_name = self.world.name(back);
+                let name = self.world.name(away);
                 let finds = self.finds(back, away, tag);
                 assert!(
                     !finds,
@@ -719,10 +723,8 @@ impl Life {
 
     /// Both sides of a grant hold what they should.
     fn check_grant(&mut self, facts: &GrantFacts) {
-        let (owner, peer) = (
-            self.world.name(facts.owner).to_owned(),
-            self.world.name(facts.peer).to_owned(),
-        );
+        let owner = self.world.name(facts.owner).to_owned();
+        let peer = self.world.name(facts.peer).to_owned();
         let given = self.world.stored_grants(facts.owner, Direction::Given);
         let known = [facts.owner, facts.peer].map(|node| self.world.known_as(node, &facts.tag));
         let [Some(at_owner), Some(at_peer)] = known else {
@@ -793,8 +795,10 @@ impl Life {
     }
 
     fn check_followed(&self, facts: &GrantFacts, petname: &str, selector: &Selector, cells: usize) {
-        let (owner, peer) = (facts.owner, facts.peer);
-        let (name, reader) = (self.world.name(owner), self.world.name(peer));
+        let owner = facts.owner;
+        let peer = facts.peer;
+        let name = self.world.name(owner);
+        let reader = self.world.name(peer);
         let value = |path: &FieldPath| {
             let is_theirs = self.world.may_have(owner, &facts.tag, selector, path);
             self.world.stored_value(owner, path).filter(|_| is_theirs)

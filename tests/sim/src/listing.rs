@@ -115,7 +115,8 @@ fn versions(tx: &Tx<'_>, path: &FieldPath) -> Vec<(String, u64)> {
 /// Checks the list of who has a field: its current holders, and former ones with their last
 /// confirmed deletion.
 fn check_access(world: &World, node: NodeId, present: &Values) {
-    let (name, now) = (world.name(node), world.wall(node));
+    let name = world.name(node);
+    let now = world.wall(node);
     for grant in world.stored_grants(node, Direction::Given) {
         let dropped =
             grant.mode != Mode::Give && grant.ended.is_some() && grant.purge == Purge::Confirmed;

@@ -230,12 +230,11 @@ fn is_sealed(answer: Option<&[u8]>) -> bool {
 
 fn fork(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let before = world.nodes[peer.node.0].disk.clone();
-    let (one, other) = (ask(rng), ask(rng));
+    let one = ask(rng);
+    let other = ask(rng);
     peer.tells(world, &one, None);
-    let (arrived, boot) = (
-        world.height_of(peer.victim, peer.node),
-        world.nodes[peer.victim.0].boot,
-    );
+    let arrived = world.height_of(peer.victim, peer.node);
+    let boot = world.nodes[peer.victim.0].boot;
     world.nodes[peer.node.0].disk = before;
     let heard = peer.tells(world, &other, None);
     let same_run = world.runs(peer.victim) && world.nodes[peer.victim.0].boot == boot;

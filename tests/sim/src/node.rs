@@ -162,7 +162,8 @@ impl SimNode {
     /// The settings that the daemon would get.
     #[must_use]
     pub fn settings(&self) -> Settings {
-        let (carrier, platform) = (self.reach == Reach::Anyone, self.platform);
+        let carrier = self.reach == Reach::Anyone;
+        let platform = self.platform;
         Settings {
             name: self.name.clone(),
             kind: self.kind,

@@ -90,7 +90,8 @@ impl World {
 
     /// A person and a vendor who are paired and call each other by their names.
     pub fn paired(&mut self, person: &str, vendor: &str) -> (NodeId, NodeId) {
-        let (person, vendor) = (self.person(person), self.vendor(vendor));
+        let person = self.person(person);
+        let vendor = self.vendor(vendor);
         self.pair(person, vendor);
         (person, vendor)
     }

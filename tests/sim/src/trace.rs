@@ -80,7 +80,9 @@ impl Trace {
 #[must_use]
 pub fn clock(at_us: u64) -> String {
     let seconds = at_us / 1_000_000;
-    let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60);
+    let days = seconds / 86_400;
+    let hours = seconds / 3_600 % 24;
+    let minutes = seconds / 60 % 60;
     format!(
         "{days}d {hours:02}:{minutes:02}:{:02}.{:06}",
         seconds % 60,

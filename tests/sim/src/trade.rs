@@ -21,7 +21,8 @@ pub const KEEPS: Duration = Duration::from_secs(40 * 86_400);
 /// A wish for energy in Lyon, open for thirty days.
 #[must_use]
 pub fn wish(terms: Option<&str>) -> wishes::Add {
-    let (text, terms) = (OWN_TEXT.to_owned(), terms.map(str::to_owned));
+    let text = OWN_TEXT.to_owned();
+    let terms = terms.map(str::to_owned);
     wishes::Add {
         text,
         category: Category::Energy,
@@ -38,7 +39,8 @@ pub fn wish(terms: Option<&str>) -> wishes::Add {
 /// If something in `asks` is no field's path.
 #[must_use]
 pub fn offer(name: &str, asks: &[&str], until: Timestamp) -> Offer {
-    let (once, monthly) = (Decimal::new(0, 0), Decimal::new(155, 1));
+    let once = Decimal::new(0, 0);
+    let monthly = Decimal::new(155, 1);
     Offer {
         name: name.to_owned(),
         category: Category::Energy,

@@ -114,7 +114,8 @@ impl Abouts {
                 })
                 .any(|spell| spell.whom.goes_to(&facts.tag, selector)),
         };
-        let (owner, peer) = (world.name(facts.owner), world.name(facts.peer));
+        let owner = world.name(facts.owner);
+        let peer = world.name(facts.peer);
         assert!(
             may_have,
             "I3: {peer} got {path} of {owner} by {selector}, and it is about another"

@@ -294,7 +294,9 @@ impl World {
         node.boot += 1;
         node.booted_us = now_us;
         self.trace.say(now_us, || format!("{} starts", node.name));
-        let (vault, settings, now) = (node.vault(), node.settings(), node.now(now_us));
+        let vault = node.vault();
+        let settings = node.settings();
+        let now = node.now(now_us);
         let opened = Engine::open(&node.disk, vault, settings, now, &mut node.rng);
         let (engine, step) = match opened {
             Ok(opened) => opened,
@@ -359,7 +361,8 @@ impl World {
     pub fn restore(&mut self, id: NodeId, backup: SimDisk) {
         self.restore_unreviewed(id, backup);
         let node = &mut self.nodes[id.0];
-        let (vault, now) = (node.vault(), node.now(self.now_us));
+        let vault = node.vault();
+        let now = node.now(self.now_us);
         let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
         let Waiting {
             systems,
@@ -392,7 +395,9 @@ impl World {
         node.disk = backup;
         node.disk.forgive();
         node.disk = node.backup();
-        let (vault, now, kind) = (node.vault(), node.now(now_us), node.settings().kind);
+        let vault = node.vault();
+        let now = node.now(now_us);
+        let kind = node.settings().kind;
         let mut after = None;
         loop {
             let (writes, next) =

@@ -52,7 +52,9 @@ pub fn run() {
             let empty_bytes = disk_bytes(&node.home);
             let (figure, memory_bytes) = import(&binary, &node, &file);
             let grown_bytes = disk_bytes(&node.home).saturating_sub(empty_bytes);
-            let (ratio, memory, disk) = (figure / floor, memory_bytes >> 20, grown_bytes >> 20);
+            let ratio = figure / floor;
+            let memory = memory_bytes >> 20;
+            let disk = grown_bytes >> 20;
             let disk_goal = 35 * rows / 100_000;
             let goals = [
                 (ratio, 3.0),
@@ -80,7 +82,8 @@ pub fn run() {
 fn statement(rows: u32) -> String {
     let mut statement = format!("{TITLES}\n");
     for row in 0..rows {
-        let (day, mixed) = (row / 30, row.wrapping_mul(2_654_435_761));
+        let day = row / 30;
+        let mixed = row.wrapping_mul(2_654_435_761);
         let date = format!(
             "{}-{:02}-{:02}",
             2016 + day / 336,
@@ -112,7 +115,8 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
         );
         began.elapsed().as_secs_f64()
     });
-    let (mut most, mut has_seen_reader) = (0, false);
+    let mut most = 0;
+    let mut has_seen_reader = false;
     while !import.is_finished() {
         let readers: u64 = children(daemon).map(rss_bytes).sum();
         has_seen_reader |= readers > 0;

@@ -113,7 +113,8 @@ fn check(vendor: &mut Node) {
 fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {
     let mut rng = UnwrapErr(SysRng);
     let key = SecretKey::random(&mut rng);
-    let (aad, plain) = (vec![9; 180], vec![5; VALUE_BYTES + 8]);
+    let aad = vec![9; 180];
+    let plain = vec![5; VALUE_BYTES + 8];
     let start = Instant::now();
     let sealed: Vec<Vec<u8>> = (0..ROWS)
         .map(|_| seal(&key, Domain::Cell, &aad, &plain, Padding::None, &mut rng))

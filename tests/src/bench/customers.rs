@@ -48,7 +48,9 @@ const GOAL_SCREEN_SECONDS: f64 = 0.05;
 /// # Errors
 /// A wrong option, or the first action that failed.
 pub fn run(options: &[String]) -> Result<(), String> {
-    let (dir, mut customers, mut daemon) = (Dir::new(), 10_000, binary());
+    let dir = Dir::new();
+    let mut customers = 10_000;
+    let mut daemon = binary();
     let mut home = dir.at("shop");
     for option in options.chunks(2) {
         match (option[0].as_str(), option.get(1)) {
@@ -108,7 +110,8 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
         shop.check_city(first)?;
     }
     for ((name, figure), (_, floor)) in costs(shop, 0..ACTING)?.into_iter().zip(floors) {
-        let (ratio, met) = (figure / floor, verdict(&[(figure / floor, GOAL_RATIO)]));
+        let ratio = figure / floor;
+        let met = verdict(&[(figure / floor, GOAL_RATIO)]);
         let heading = format!("CUSTOMERS {name}, {customers}");
         line(
             &heading,
@@ -125,12 +128,11 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
         "",
         format_args!("{}", Seconds(idle / 5.0)),
     );
-    let (status, in_vain, took) = (
-        shop.status()?,
-        shop.crowd.calls_in_vain,
-        Seconds(began.elapsed().as_secs_f64()),
-    );
-    let (paired, online) = (&status["peers"]["paired"], &status["peers"]["online"]);
+    let status = shop.status()?;
+    let in_vain = shop.crowd.calls_in_vain;
+    let took = Seconds(began.elapsed().as_secs_f64());
+    let paired = &status["peers"]["paired"];
+    let online = &status["peers"]["online"];
     if *paired != customers || status["grants"]["held"] != customers - 2 * ACTING {
         return Err(format!(
             "the shop counts other customers or loans than there are: {status}"
@@ -185,7 +187,8 @@ fn spent(
     mut customers: Range<usize>,
     action: impl Fn(&mut Shop, usize) -> Result<(), String>,
 ) -> Result<f64, String> {
-    let (count, before) = (customers.len(), shop.processor_time());
+    let count = customers.len();
+    let before = shop.processor_time();
     customers.try_for_each(|customer| action(shop, customer))?;
     shop.crowd.run_for(AFTERMATH);
     Ok((shop.processor_time() - before) / count as f64)

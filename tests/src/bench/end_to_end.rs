@@ -306,7 +306,8 @@ impl Echo {
     }
 
     fn ping_pong(&mut self, request_bytes: usize) -> Duration {
-        let (request, mut answer) = (vec![1; request_bytes], vec![0; self.answer_bytes]);
+        let request = vec![1; request_bytes];
+        let mut answer = vec![0; self.answer_bytes];
         let start = Instant::now();
         self.stream
             .write_all(&request)

@@ -89,7 +89,8 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
         binary().ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
     machine::print();
     let dir = Dir::new();
-    let (xml, zip) = (dir.at("export.xml"), dir.at("export.zip"));
+    let xml = dir.at("export.xml");
+    let zip = dir.at("export.zip");
     write_export(&xml, megabytes * 1_000_000)
         .and_then(|()| pack(&xml, &zip))
         .expect("the disk takes it");
@@ -102,18 +103,15 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
                 engine,
             );
             node.must_start();
-            let (floor, empty_bytes) = (
-                parsing_seconds(file).expect("it was just written"),
-                disk_bytes(&node.home),
-            );
+            let floor = parsing_seconds(file).expect("it was just written");
+            let empty_bytes = disk_bytes(&node.home);
             let (figure, memory_bytes) = import(&binary, &node, file);
-            let (ratio, memory) = (figure / floor, memory_bytes >> 20);
+            let ratio = figure / floor;
+            let memory = memory_bytes >> 20;
             let disk = disk_bytes(&node.home).saturating_sub(empty_bytes) / 1_000_000;
             let goals = [(ratio, 3.0), (memory as f64, 150.0), (disk as f64, 150.0)];
-            let ([quick, small, tight], heading) = (
-                goals.map(|goal| verdict(&[goal])),
-                format!("{NAME} {megabytes} MB, {sort}"),
-            );
+            let [quick, small, tight] = goals.map(|goal| verdict(&[goal]));
+            let heading = format!("{NAME} {megabytes} MB, {sort}");
             line(
                 &heading,
                 engine,
@@ -138,7 +136,8 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
 
 /// Writes days from 2014 on until the file has this size, which for a gigabyte takes ten years.
 fn write_export(path: &Path, size_bytes: u64) -> io::Result<()> {
-    let (mut file, mut mixed) = (BufWriter::new(File::create(path)?), 1_u32);
+    let mut file = BufWriter::new(File::create(path)?);
+    let mut mixed = 1_u32;
     writeln!(
         file,
         "<?xml version=\"1.0\"?>\n<!DOCTYPE HealthData [\n<!ELEMENT HealthData (Record*)>\n]>\n<HealthData>"
@@ -196,7 +195,8 @@ fn pack(xml: &Path, to: &Path) -> io::Result<()> {
 }
 
 fn parsing_seconds(path: &Path) -> io::Result<f64> {
-    let (began, mut file) = (Instant::now(), File::open(path)?);
+    let began = Instant::now();
+    let mut file = File::open(path)?;
     let parse = |xml: &mut dyn Read| {
         count_attributes(xml).map(|count| assert!(count > 0, "the floor parses"))
     };
@@ -209,11 +209,9 @@ fn parsing_seconds(path: &Path) -> io::Result<f64> {
 
 /// Imports the file. Returns the seconds, and the most resident bytes of all processes together.
 fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
-    let (daemon, answer, began) = (
-        node.process().expect("it runs"),
-        file.with_extension("json"),
-        Instant::now(),
-    );
+    let daemon = node.process().expect("it runs");
+    let answer = file.with_extension("json");
+    let began = Instant::now();
     let mut import = Command::new(binary);
     import
         .arg("--home")

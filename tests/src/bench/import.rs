@@ -38,7 +38,9 @@ fn measure(engine: EngineName) {
     let mut raw = allod_store::open(engine, &dir.at("raw"), false)
         .expect("an empty directory takes a new store");
     let mut series = Series::default();
-    let (mut floors, mut figures, mut sealing) = (Duration::ZERO, Duration::ZERO, Duration::ZERO);
+    let mut floors = Duration::ZERO;
+    let mut figures = Duration::ZERO;
+    let mut sealing = Duration::ZERO;
     for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {
         let fields: usize = page.iter().map(|item| item.fields.len()).sum();
         let (_, event) = node.event_of(prepared::import(page));

@@ -49,7 +49,9 @@ fn file_system() -> String {
         .lines()
         .filter_map(|line| {
             let mut words = line.split(' ');
-            let (device, point, kind) = (words.next()?, words.next()?, words.next()?);
+            let device = words.next()?;
+            let point = words.next()?;
+            let kind = words.next()?;
             place
                 .starts_with(point)
                 .then(|| (point.len(), format!("{kind} on {device}")))
@@ -85,7 +87,8 @@ fn parts() -> String {
             &mut UnwrapErr(SysRng),
         )
     };
-    let (small, large) = (sealed(256), sealed(4_096));
+    let small = sealed(256);
+    let large = sealed(4_096);
     let seal_small = micros(|| drop(black_box(sealed(256))));
     let opened = |bytes: &[u8]| {
         drop(black_box(open(
@@ -102,7 +105,8 @@ fn parts() -> String {
     let sign = micros(|| {
         black_box(signing.sign("bench", black_box(&aad)));
     });
-    let (signature, public) = (signing.sign("bench", &aad), signing.public());
+    let signature = signing.sign("bench", &aad);
+    let public = signing.public();
     let verify = micros(|| {
         black_box(public.verify("bench", black_box(&aad), &signature)).expect("it was just signed");
     });

@@ -59,10 +59,8 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
             (&new["mails"], &new["documents"]),
             (&count.into(), &count.div_ceil(100).into())
         );
-        let (ratio, status) = (
-            figure / floor,
-            fs::read_to_string(format!("/proc/{}/status", ana.process())),
-        );
+        let ratio = figure / floor;
+        let status = fs::read_to_string(format!("/proc/{}/status", ana.process()));
         let peak = |status: String| {
             status
                 .split_once("VmHWM:")?
@@ -72,10 +70,8 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
                 .parse::<u64>()
                 .ok()
         };
-        let (reached, mib) = (
-            verdict(&[(ratio, 1.0)]),
-            status.ok().and_then(peak).unwrap_or_default() >> 10,
-        );
+        let reached = verdict(&[(ratio, 1.0)]);
+        let mib = status.ok().and_then(peak).unwrap_or_default() >> 10;
         let times = format!("{figure:.2} s, mbsync {floor:.2} s, ratio {ratio:.2}");
         line(
             &heading,
@@ -87,13 +83,12 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
 }
 
 fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
-    let (copy, settings) = (world.place().join("copy"), world.place().join("mbsyncrc"));
-    let (port, password, ca, inbox) = (
-        server.imaps,
-        server.password(ANA),
-        server.ca.display(),
-        copy.display(),
-    );
+    let copy = world.place().join("copy");
+    let settings = world.place().join("mbsyncrc");
+    let port = server.imaps;
+    let password = server.password(ANA);
+    let ca = server.ca.display();
+    let inbox = copy.display();
     let text = format!(
         "IMAPStore far\nHost localhost\nPort {port}\nUser {ANA}\nPass {password}\nSSLType IMAPS\nAuthMechs LOGIN\n\
          CertificateFile {ca}\n\nMaildirStore near\nInbox {inbox}\n\n\
@@ -123,10 +118,8 @@ fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
 
 /// A mail of about 25 kB, of which 2 kB are headers.
 fn mail(number: usize) -> Vec<u8> {
-    let (shop, has_bill) = (
-        format!("shop{}.example", number % 301),
-        number.is_multiple_of(100),
-    );
+    let shop = format!("shop{}.example", number % 301);
+    let has_bill = number.is_multiple_of(100);
     let from = if number % 5 == 4 {
         format!("friend{}@gmail.com", number % 40)
     } else {
@@ -171,10 +164,8 @@ fn pdf(content: &str) -> String {
         format!("<</Length {}>>stream\r\n{content}\r\nendstream", content.len()),
         "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>".to_owned(),
     ];
-    let (mut file, mut table) = (
-        "%PDF-1.4\r\n".to_owned(),
-        "xref\r\n0 6\r\n0000000000 65535 f\r\n".to_owned(),
-    );
+    let mut file = "%PDF-1.4\r\n".to_owned();
+    let mut table = "xref\r\n0 6\r\n0000000000 65535 f\r\n".to_owned();
     for (number, object) in (1..).zip(objects) {
         table += &format!("{:010} 00000 n\r\n", file.len());
         file += &format!("{number} 0 obj\r\n{object}\r\nendobj\r\n");

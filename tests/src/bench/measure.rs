@@ -106,7 +106,9 @@ pub fn line(heading: &str, engine: &str, rest: fmt::Arguments<'_>) {
 
 /// A series as one line.
 pub fn print(heading: &str, engine: &str, series: &Series, goal: fmt::Arguments<'_>) {
-    let (floor, figure, ratio) = (series.floor(), series.figure(), series.ratio());
+    let floor = series.floor();
+    let figure = series.figure();
+    let ratio = series.ratio();
     line(
         heading,
         engine,

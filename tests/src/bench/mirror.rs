@@ -79,7 +79,8 @@ pub(super) fn fills(
         .build()
         .expect("a runtime");
     for &(heading, times) in fills {
-        let (mut series, mut people) = (Series::default(), String::new());
+        let mut series = Series::default();
+        let mut people = String::new();
         for _ in 0..times {
             let began = Instant::now();
             let mut mirror = api
@@ -127,7 +128,8 @@ async fn plain_batches(database: &Postgres) -> Result<Duration, Error> {
         .iter()
         .map(columns)
         .collect();
-    let (held, lent) = (client.prepare(HELD).await?, client.prepare(LENT).await?);
+    let held = client.prepare(HELD).await?;
+    let lent = client.prepare(LENT).await?;
     let began = Instant::now();
     for batch in &batches {
         let (loans, records) = batch.split_at(held.params().len());

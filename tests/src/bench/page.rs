@@ -107,12 +107,14 @@ pub fn run() {
             format_args!("no daemon beside this program: cargo build --release -p allod-node"),
         );
     };
-    let (dir, engine) = (Dir::new(), EngineName::default());
+    let dir = Dir::new();
+    let engine = EngineName::default();
     let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
     crowd(&node.home, engine, 1_000, OTHER_RECORDS);
     node.must_start();
     unlock::measure(&binary, &mut node, engine.as_str(), PAYMENTS);
-    let (api, engine) = (node.api().within(Duration::from_secs(600)), engine.as_str());
+    let api = node.api().within(Duration::from_secs(600));
+    let engine = engine.as_str();
     let mut http = Http::entering(
         api.post("/v1/open", &json!({})).expect("a link")["url"]
             .as_str()

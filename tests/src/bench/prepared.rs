@@ -115,7 +115,9 @@ pub fn statement(rows: usize) -> String {
         } else {
             mixed % 30
         };
-        let (name, euros, cents) = (shop(number), mixed % 89 + 1, mixed % 97);
+        let name = shop(number);
+        let euros = mixed % 89 + 1;
+        let cents = mixed % 97;
         let label = match number % 20 {
             0 => format!("PRLV SEPA {name} REF {mixed}"),
             _ => format!("CB {name} {}/{} {mixed}", &day[8..], &day[5..7]),
@@ -161,7 +163,8 @@ pub fn owner() -> String {
 /// Rows of relationships with peers that do not exist, each with its own keys, made without
 /// handshakes.
 pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Batch {
-    let (vault, mut rng) = (node.vault(), UnwrapErr(SysRng));
+    let vault = node.vault();
+    let mut rng = UnwrapErr(SysRng);
     let now = node.now();
     let mut tx = Tx::new(node.view(), &vault, &mut rng, now);
     let secret = || SecretKey::from_bytes(random());
@@ -189,7 +192,8 @@ pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Bat
         let until = now.wall.after(Duration::from_secs(600));
         let mut relationship =
             Relationship::create(&mut tx, new, until).expect("it can be written");
-        (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
+        relationship.confirmed_here = true;
+        relationship.confirmed_there = true;
         relationship.state = PeerState::Paired;
         relationship.save(&mut tx);
     }

@@ -76,7 +76,8 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
     read(&mut vendor, paths, &picks.take(READS));
     let mut series = Series::default();
     for iteration in 0..ITERATIONS {
-        let (first, second) = (picks.take(READS), picks.take(READS));
+        let first = picks.take(READS);
+        let second = picks.take(READS);
         // The second to run finds its code cold, so the order alternates.
         let (floor_time, figure) = if iteration % 2 == 0 {
             let floor_time = floor.read(&mut vendor, &first);

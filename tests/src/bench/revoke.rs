@@ -136,10 +136,8 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
     let mut ratios = Vec::new();
     for crowd in crowds {
         for (cells, case) in [FEW, MANY].into_iter().zip(&crowd.cases) {
-            let (ratio, most) = (
-                case.series.ratio().median,
-                Spread::of(case.sizes.iter().copied()).high,
-            );
+            let ratio = case.series.ratio().median;
+            let most = Spread::of(case.sizes.iter().copied()).high;
             ratios.push(ratio);
             let reached = verdict(&[(ratio, 1.5), (most, 1_024.0), (case.of_others as f64, 0.0)]);
             print(
@@ -154,10 +152,8 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
             );
         }
     }
-    let (least, most) = (
-        ratios.iter().copied().fold(f64::MAX, f64::min),
-        ratios.iter().copied().fold(0.0, f64::max),
-    );
+    let least = ratios.iter().copied().fold(f64::MAX, f64::min);
+    let most = ratios.iter().copied().fold(0.0, f64::max);
     let spread = most / least - 1.0;
     let reached = verdict(&[(spread, 0.10)]);
     line(
@@ -197,12 +193,14 @@ fn floor(person: &mut Node, number: usize) -> Duration {
 /// Bytes under keys that name neither this relationship, its logs nor this grant. Jobs are rows of
 /// our own.
 fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
-    let (vault, mut rng) = (person.vault(), UnwrapErr(SysRng));
+    let vault = person.vault();
+    let mut rng = UnwrapErr(SysRng);
     let tx = Tx::new(person.view(), &vault, &mut rng, person.now());
     let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
     let grant =
         allod_protocol::sharing::grant::Grant::named(&tx, grant).expect("it stays on record");
-    let (peer, log) = (relationship.id, relationship.my_log);
+    let peer = relationship.id;
+    let log = relationship.my_log;
     let ours = [
         *peer.as_bytes(),
         *log.as_bytes(),

@@ -23,7 +23,10 @@ const USAGE: &str = "bench SHARDS [--customers 1000..] [--keep DIRECTORY] [--onl
 /// # Errors
 /// A wrong option, or the first action that failed.
 pub fn run(options: &[String]) -> Result<(), String> {
-    let (mut customers, mut kept, mut only, mut daemon) = (100_000, None, None, binary());
+    let mut customers = 100_000;
+    let mut kept = None;
+    let mut only = None;
+    let mut daemon = binary();
     for option in options.chunks(2) {
         match (option[0].as_str(), option.get(1).map(String::as_str)) {
             ("--customers", Some(number)) => {

@@ -225,7 +225,8 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
 fn count(engine: EngineName, home: &Path) -> Result<(), String> {
     let mut store = allod_store::open(engine, home, true).map_err(|fault| fault.to_string())?;
     println!("read");
-    let (begun, mut longest) = (Instant::now(), 0_f64);
+    let begun = Instant::now();
+    let mut longest = 0_f64;
     loop {
         let piece = Instant::now();
         let counted = store.count_on().map_err(|fault| fault.to_string())?;

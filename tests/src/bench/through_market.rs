@@ -82,7 +82,8 @@ fn measure(engine: EngineName, binary: &Path) {
     for number in 0..CHANGES {
         sides.iter_mut().for_each(Side::begin_read);
         std::thread::sleep(SETTLE);
-        let ([near, far], start) = (&mut sides, Instant::now());
+        let [near, far] = &mut sides;
+        let start = Instant::now();
         near.commit_and_send(number, far);
         far.commit_and_send(number, near);
         let floor = start.elapsed();
@@ -118,10 +119,8 @@ fn unreachable(
     engine: EngineName,
     market: &Market,
 ) -> Node {
-    let (mut node, config) = (
-        Node::made(binary, home, name, engine.as_str()),
-        home.join("config.toml"),
-    );
+    let mut node = Node::made(binary, home, name, engine.as_str());
+    let config = home.join("config.toml");
     let text = fs::read_to_string(&config).expect("a home has settings");
     fs::write(
         config,
@@ -146,7 +145,8 @@ struct Market {
 
 impl Market {
     fn start(binary: &Path, home: &Path) -> Self {
-        let (address, mut command) = (format!("127.0.0.1:{}", free_port()), Command::new(binary));
+        let address = format!("127.0.0.1:{}", free_port());
+        let mut command = Command::new(binary);
         command
             .arg("--home")
             .arg(home)
@@ -188,10 +188,8 @@ struct Side {
 impl Side {
     fn open(market: &Market, number: u8, engine: EngineName, dir: &Path) -> Self {
         let secret = BoxSecret::from_bytes([number; 32]);
-        let (route, secret) = (
-            format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0)),
-            HEXLOWER.encode(secret.expose()),
-        );
+        let route = format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0));
+        let secret = HEXLOWER.encode(secret.expose());
         let posts = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
         let reads = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
         answer(posts.send(

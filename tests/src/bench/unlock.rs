@@ -45,7 +45,9 @@ pub fn measure(binary: &Path, node: &mut Node, engine: &str, payments: usize) {
         format_args!("{}", Seconds(began.elapsed().as_secs_f64())),
     );
 
-    let (mut searched, mut summed, mut most) = (Vec::new(), Vec::new(), 0_f64);
+    let mut searched = Vec::new();
+    let mut summed = Vec::new();
+    let mut most = 0_f64;
     for _ in 0..STARTS {
         assert!(node.stop().is_ok(), "it stops in order");
         let began = Instant::now();

@@ -108,10 +108,8 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
     }
     let mut any = false;
     for text in &wanted.find {
-        let (opened, plain) = (
-            spoils.knows(text),
-            files.iter().any(|file| holds(file, text.as_bytes())),
-        );
+        let opened = spoils.knows(text);
+        let plain = files.iter().any(|file| holds(file, text.as_bytes()));
         println!(
             "{text}: {}",
             if plain {

@@ -87,7 +87,10 @@ fn main() -> ExitCode {
         plan.form,
         plan.exe.display()
     );
-    let (mut found, mut ran, mut not_run, mut parts) = (0, 0, 0, 0);
+    let mut found = 0;
+    let mut ran = 0;
+    let mut not_run = 0;
+    let mut parts = 0;
     for (name, run) in chosen {
         let began = std::time::Instant::now();
         let findings = run(&plan);

@@ -118,7 +118,8 @@ fn live(
     let customers = numbers
         .map(|number| customer(exe_of(number), &dir, &mut fleet, number))
         .collect::<Result<_, _>>()?;
-    let (key, gateways) = (fleet.key.clone(), fleet.gateways.clone());
+    let key = fleet.key.clone();
+    let gateways = fleet.gateways.clone();
     let scene = &Scene {
         database,
         customers,
@@ -132,7 +133,8 @@ fn live(
     } else {
         plan.rounds(3, 30)
     };
-    let (rng, invoices) = (TestRng::seeded(plan.seed), &AtomicU64::new(1));
+    let rng = TestRng::seeded(plan.seed);
+    let invoices = &AtomicU64::new(1);
     let pause = Duration::from_millis(plan.form.pick(200, 50) as u64);
     thread::scope(|scope| {
         scope.spawn(|| {
@@ -189,7 +191,8 @@ impl Drop for Stops<'_> {
 
 /// A new customer with one loan that is never revoked. Nobody can dial them, as behind a router.
 fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<Customer, String> {
-    let (name, shard) = (format!("c{number}"), number % SHARDS);
+    let name = format!("c{number}");
+    let shard = number % SHARDS;
     let mut node = Node::new(exe, &dir.join(&name), &name, Vec::new());
     node.init("sled", "person");
     let settings = fs::read_to_string(node.home.join("config.toml")).expect("a home has settings");
@@ -268,8 +271,8 @@ impl Scene<'_> {
             within(
                 &format!("a change of {} in the mirror", customer.node.name),
                 || {
-                    let (mirrored, ledger) =
-                        (self.judge_mirror()?.unwrap_or_default(), customer.ledger());
+                    let mirrored = self.judge_mirror()?.unwrap_or_default();
+                    let ledger = customer.ledger();
                     Ok((version..=ledger.loans[0].version)
                         .any(|one| mirrored.contains(&ledger.text(0, one)))
                         .then_some(()))
@@ -389,12 +392,10 @@ impl Scene<'_> {
             let mut lacking = String::new();
             let settled = within(&format!("the rest of {}", customer.node.name), || {
                 let writer = fleet.writer(customer.shard)?;
-                let (shown, lent) = (
-                    customer.read_at(&fleet.gateways[writer], &self.key)?,
-                    customer.ledger().lent(),
-                );
-                let (purges, invoices) =
-                    (customer.hear_purges()?, customer.invoices_undelivered()?);
+                let shown = customer.read_at(&fleet.gateways[writer], &self.key)?;
+                let lent = customer.ledger().lent();
+                let purges = customer.hear_purges()?;
+                let invoices = customer.invoices_undelivered()?;
                 lacking = format!(
                     "{shown:?} is shown of {lent:?}, {purges} purges and the invoices {invoices:?} lack"
                 );
@@ -450,7 +451,9 @@ impl Scene<'_> {
     }
 
     fn report(&self, faults: usize, fenced: usize) -> Result<(), String> {
-        let (mut written, mut purged, mut invoices) = (0, 0, 0);
+        let mut written = 0;
+        let mut purged = 0;
+        let mut invoices = 0;
         for ledger in self.customers.iter().map(Customer::ledger) {
             written += ledger.loans.iter().map(|loan| loan.version).sum::<u64>();
             purged += ledger
@@ -460,7 +463,8 @@ impl Scene<'_> {
                 .count();
             invoices += ledger.invoices.len();
         }
-        let (customers, reads) = (self.customers.len(), self.reads.load(Relaxed));
+        let customers = self.customers.len();
+        let reads = self.reads.load(Relaxed);
         println!(
             "company: {customers} customers, {faults} faults, {fenced} writers fenced; {written} values written, \
              {purged} purges confirmed, {invoices} invoices acknowledged, {reads} reads judged"

@@ -61,7 +61,8 @@ fn filled(plan: &Plan, engine: &str, dir: &Path, disk: &Path) -> Result<(), Stri
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).map_err(|fault| format!("they do not pair: {fault:?}"))?;
-    let (api, theirs) = (alice.api(), shop.api());
+    let api = alice.api();
+    let theirs = shop.api();
     let oracle = Mutex::new(Oracle::default());
     let told = |fault: Fault| format!("{fault:?}");
     let lend = |name: &str| {
@@ -168,14 +169,16 @@ fn is_short(api: &Api) -> Result<bool, Fault> {
 }
 
 fn wait(api: &Api, what: &str, holds: impl Fn() -> bool) -> Result<(), String> {
-    let (mut received, mut since) = (None, Instant::now());
+    let mut received = None;
+    let mut since = Instant::now();
     while !holds() {
         let latest = api
             .get("/v1/peers", &[])
             .ok()
             .and_then(|peers| peers["items"][0]["theirs"]["seq"].as_u64());
         if latest > received {
-            (received, since) = (latest, Instant::now());
+            received = latest;
+            since = Instant::now();
         } else if since.elapsed() > STALLED_AFTER {
             return Err(what.to_owned());
         }

@@ -60,7 +60,8 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     } else {
         2
     }));
-    let (calm, resident) = (honest.take(), watch.now());
+    let calm = honest.take();
+    let resident = watch.now();
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
@@ -84,7 +85,8 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             )
         })
     });
-    let (under, took) = (honest.take(), began.elapsed());
+    let under = honest.take();
+    let took = began.elapsed();
     let most = watch.most();
     drop(runtime);
     let mut findings = honest.end();

@@ -335,11 +335,15 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
 
 /// Peers that shake hands, say nothing and come again.
 fn handshakes(target: &Target<'_>, sources: Sources) -> String {
-    let (until, done) = (Instant::now() + target.lasts, Arc::new(AtomicU64::new(0)));
-    let (tried, address) = (Arc::new(AtomicU64::new(0)), target.address());
+    let until = Instant::now() + target.lasts;
+    let done = Arc::new(AtomicU64::new(0));
+    let tried = Arc::new(AtomicU64::new(0));
+    let address = target.address();
     let all: Vec<_> = (0..target.form.pick(16, 64))
         .map(|first| {
-            let (done, tried, address) = (Arc::clone(&done), Arc::clone(&tried), address.clone());
+            let done = Arc::clone(&done);
+            let tried = Arc::clone(&tried);
+            let address = address.clone();
             tokio::spawn(async move {
                 // Each time from another address, where there are many.
                 let mut number = first;
@@ -449,7 +453,8 @@ fn frames(target: &Target<'_>, sources: Sources) -> String {
 fn gossip(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(10, sources);
     let mut rng = TestRng::seeded(target.seed).split(35);
-    let (mut hints, began) = (0u64, Instant::now());
+    let mut hints = 0u64;
+    let began = Instant::now();
     while began.elapsed() < target.lasts {
         for raw in &raws {
             let mut rpc = Rpc::default();

@@ -172,7 +172,8 @@ fn live(
         let mut now = rng.split(round as u64);
         let pause = Duration::from_micros(1_000 + now.below(140_000));
         let stop = AtomicBool::new(false);
-        let (api, warm) = (alice.api(), acknowledged(&oracle) + now.below(WARM_UP_MAX));
+        let api = alice.api();
+        let warm = acknowledged(&oracle) + now.below(WARM_UP_MAX);
         thread::scope(|scope| {
             let calls = scope.spawn(|| {
                 workload::run(

@@ -23,7 +23,8 @@ pub struct Pair {
 /// # Errors
 /// What refused.
 pub fn pair(inviter: &Node, acceptor: &Node) -> Result<Pair, Fault> {
-    let (inviter, acceptor) = (inviter.api(), acceptor.api());
+    let inviter = inviter.api();
+    let acceptor = acceptor.api();
     let invited = inviter.post("/v1/invitations", &json!({}))?;
     let invitation = text(&invited, "invitation");
     let accepted = acceptor.post("/v1/accept", &json!({ "text": invitation }))?;

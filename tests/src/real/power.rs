@@ -57,7 +57,10 @@ pub fn run(plan: &Plan) -> Findings {
 
 fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
     let mut findings = Findings::new();
-    let (mut done, mut acknowledged, mut revocations, mut lives) = (0, 0, 0, 0u64);
+    let mut done = 0;
+    let mut acknowledged = 0;
+    let mut revocations = 0;
+    let mut lives = 0u64;
     while done < rounds && findings.len() <= 20 {
         let dir = plan.dir.join(format!("power-{engine}-{lives}"));
         let Some(mut life) = Life::begin(plan, engine, &dir, &[]) else {
@@ -182,10 +185,8 @@ impl Life {
         }
         let pause = Duration::from_millis(30 + rng.split(7).below(700));
         let stop = AtomicBool::new(false);
-        let (api, warm) = (
-            self.alice.api(),
-            acknowledged(&self.oracle) + 1 + rng.split(8).below(WARM_UP_MAX),
-        );
+        let api = self.alice.api();
+        let warm = acknowledged(&self.oracle) + 1 + rng.split(8).below(WARM_UP_MAX);
         thread::scope(|scope| {
             let calls = scope
                 .spawn(|| workload::run(&api, &self.acceptors, sizes, rng, &self.oracle, &stop));

@@ -378,14 +378,12 @@ pub fn rss_bytes(process: u32) -> u64 {
 #[must_use]
 #[cfg(target_os = "linux")]
 pub fn processor_time(process: u32) -> Option<f64> {
-    let (process, mut clock, mut time) = (
-        i32::try_from(process).ok()?,
-        0,
-        libc::timespec {
-            tv_sec: 0,
-            tv_nsec: 0,
-        },
-    );
+    let process = i32::try_from(process).ok()?;
+    let mut clock = 0;
+    let mut time = libc::timespec {
+        tv_sec: 0,
+        tv_nsec: 0,
+    };
     // SAFETY: each call writes only to the local variable that it is given.
     let is_read = unsafe {
         libc::clock_getcpuclockid(process, &mut clock) == 0
@@ -472,7 +470,8 @@ pub fn copy_home(from: &Path, to: &Path) {
     fs::set_permissions(to, std::os::unix::fs::PermissionsExt::from_mode(0o700))
         .expect("a mode can be set");
     for entry in fs::read_dir(from).expect("a home can be read").flatten() {
-        let (path, target) = (entry.path(), to.join(entry.file_name()));
+        let path = entry.path();
+        let target = to.join(entry.file_name());
         let kind = entry.file_type().expect("a file has a type");
         if kind.is_dir() {
             copy_home(&path, &target);

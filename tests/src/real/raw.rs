@@ -193,7 +193,8 @@ impl Raw {
                     },
                     _ = again.tick(), if node.is_none() => dial(&mut swarm),
                     order = taken.recv(), if node.is_some() => {
-                        let (Some((speaks, written)), Some(node)) = (order, node) else { return };
+                        let Some((speaks, written)) = order else { return };
+                        let Some(node) = node else { return };
                         let attacker = swarm.behaviour_mut();
                         score.written.fetch_add(1, Relaxed);
                         if speaks == Speaks::Mesh {

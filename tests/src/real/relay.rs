@@ -157,7 +157,8 @@ impl<'a> Story<'a> {
             [&alice, &shop].map(|node| Watch::begin(node.process().expect("the node runs")));
         let heads = Heads::begin([alice.api(), shop.api()]);
         let engine = engine.to_owned();
-        let (oracle, findings) = (Mutex::default(), Findings::new());
+        let oracle = Mutex::default();
+        let findings = Findings::new();
         let ports = [alice_port, shop_port];
         Ok(Self {
             plan,
@@ -196,9 +197,11 @@ impl<'a> Story<'a> {
 
     /// The person's work for a while, or until `beside` is over if that is longer.
     fn work(&mut self, seed: u64, lasts: Duration, beside: impl FnOnce() + Send) {
-        let (stop, api) = (AtomicBool::new(false), self.alice.api());
+        let stop = AtomicBool::new(false);
+        let api = self.alice.api();
         let rng = TestRng::seeded(self.plan.seed).split(seed);
-        let (oracle, peer) = (&self.oracle, self.names.acceptors.as_str());
+        let oracle = &self.oracle;
+        let peer = self.names.acceptors.as_str();
         let faults: Vec<Fault> = thread::scope(|scope| {
             let calls =
                 scope.spawn(|| workload::run(&api, peer, Sizes::Usual, &rng, oracle, &stop));
@@ -222,7 +225,8 @@ impl<'a> Story<'a> {
     fn level(&mut self, when: &str) {
         let began = Instant::now();
         let over = AtomicBool::new(false);
-        let (alice, shop) = (self.alice.api(), self.shop.api());
+        let alice = self.alice.api();
+        let shop = self.shop.api();
         let found = thread::scope(|scope| {
             scope.spawn(|| {
                 while !over.load(Relaxed) {
@@ -268,11 +272,9 @@ impl<'a> Story<'a> {
         let each = self.frames().div_ceil(2 * REPEATERS);
         let repeat = |seed: u64| {
             let rng = TestRng::seeded(self.plan.seed).split(seed);
-            let (behind, seen, runtime) = (
-                behind.clone(),
-                Arc::clone(&seen),
-                self.runtime.handle().clone(),
-            );
+            let behind = behind.clone();
+            let seen = Arc::clone(&seen);
+            let runtime = self.runtime.handle().clone();
             move || {
                 runtime.block_on(async {
                     let all = (0..REPEATERS)
@@ -281,7 +283,8 @@ impl<'a> Story<'a> {
                 });
             }
         };
-        let (at_work, at_rest) = (repeat(41), repeat(42));
+        let at_work = repeat(41);
+        let at_rest = repeat(42);
         let began = Instant::now();
         self.work(3, Duration::from_secs(1), at_work);
         self.level("while frames were said again");
@@ -349,7 +352,8 @@ impl<'a> Story<'a> {
         let each = self.pieces().div_ceil(2 * REPEATERS);
         let play = |seed: u64| {
             let rng = TestRng::seeded(self.plan.seed).split(seed);
-            let (tapped, runtime) = (Arc::clone(&tapped), self.runtime.handle().clone());
+            let tapped = Arc::clone(&tapped);
+            let runtime = self.runtime.handle().clone();
             move || {
                 runtime.block_on(async {
                     let all = (0..REPEATERS)
@@ -358,7 +362,8 @@ impl<'a> Story<'a> {
                 });
             }
         };
-        let (at_work, at_rest) = (play(61), play(62));
+        let at_work = play(61);
+        let at_rest = play(62);
         let began = Instant::now();
         self.work(7, Duration::from_secs(1), at_work);
         self.level("while bytes were played back");
@@ -474,10 +479,8 @@ fn middles(
 ) -> Result<Vec<Middle>, String> {
     let mut middles = Vec::new();
     for (number, (front, port)) in fronts.iter().zip(ports).enumerate() {
-        let (dial, rng) = (
-            format!("/ip4/{BEHIND}/tcp/{port}"),
-            TestRng::seeded(seed).split(20 + number as u64),
-        );
+        let dial = format!("/ip4/{BEHIND}/tcp/{port}");
+        let rng = TestRng::seeded(seed).split(20 + number as u64);
         middles.push(runtime.block_on(Middle::begin(front, &dial, seen, rng))?);
     }
     Ok(middles)
@@ -529,7 +532,8 @@ fn said_by_the_shop(alice: &Api, shop: &Api) -> Result<(), String> {
             .and_then(|peer| peer[side]["seq"].as_u64())
             .unwrap_or(0)
     };
-    let (known, written) = (at(alice, "theirs"), at(shop, "mine"));
+    let known = at(alice, "theirs");
+    let written = at(shop, "mine");
     if known <= written {
         Ok(())
     } else {
@@ -576,7 +580,8 @@ impl Heads {
         let stop = Arc::new(AtomicBool::new(false));
         let stopped = Arc::clone(&stop);
         let thread = thread::spawn(move || {
-            let (mut findings, mut known) = (Findings::new(), BTreeMap::new());
+            let mut findings = Findings::new();
+            let mut known = BTreeMap::new();
             while !stopped.load(Relaxed) {
                 for (number, api) in nodes.iter().enumerate() {
                     let Ok(peers) = api.get("/v1/peers", &[]) else {

@@ -299,7 +299,9 @@ fn compare(shop: &Node, alice: &Node, id: &str, accepted: &Value) -> Result<(), 
 /// Runs all scanners until each has an answer.
 async fn everybody(text: &str, address: &str, crowd: usize, goes_on: bool, told: &Arc<Told>) {
     let all = (0..crowd).map(|number| {
-        let (text, address, told) = (text.to_owned(), address.to_owned(), Arc::clone(told));
+        let text = text.to_owned();
+        let address = address.to_owned();
+        let told = Arc::clone(told);
         tokio::spawn(async move {
             let one = scan(&text, &address, number, goes_on, &told);
             if tokio::time::timeout(CROWD_DEADLINE, one).await.is_err() {

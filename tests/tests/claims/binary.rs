@@ -36,7 +36,8 @@ impl Two {
             node.must_start();
             node
         };
-        let (ana, shop) = (node("ana"), node("shop"));
+        let ana = node("ana");
+        let shop = node("shop");
         let names = pair(&ana, &shop).expect("two nodes on one machine pair");
         Self { ana, shop, names }
     }

@@ -138,7 +138,8 @@ fn live(two: &Two) {
     two.shop_reads(&literal, &format!("{CANARY}-value-2"));
     two.set(&[(literal.clone(), format!("{CANARY}-newer"))]);
     two.shop_reads(&literal, &format!("{CANARY}-newer"));
-    let (ana, shop) = (two.ana.api(), two.shop.api());
+    let ana = two.ana.api();
+    let shop = two.shop.api();
     let ask = json!({
         "peer": two.names.acceptors, "selectors": ["contact/me/field3"], "purpose": "DeliveryOfGoods",
         "reason": format!("{CANARY} reason"),

@@ -28,7 +28,8 @@ const REMOVED: [&str; 4] = [
 #[test]
 fn after_a_removal_no_byte_ever_written_opens_the_value() {
     let mut world = World::seeded(14_000);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for (path, text) in [
@@ -140,7 +141,8 @@ fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
 #[test]
 fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     let mut world = World::seeded(14_300);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for (path, text) in [("city", "CANARY-removed!"), ("name", "CANARY-kept!")] {
@@ -163,7 +165,8 @@ fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
 #[test]
 fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
     let mut world = World::seeded(14_200);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -184,7 +187,8 @@ fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
 #[test]
 fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
     let mut world = World::seeded(14_201);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -205,7 +209,8 @@ fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
 #[test]
 fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again() {
     let mut world = World::seeded(14_202);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(alice);
     world.pair(alice, shop);
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
@@ -227,7 +232,8 @@ fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again()
 #[test]
 fn what_a_holder_was_told_to_drop_is_gone_from_its_old_bytes_too() {
     let mut world = World::seeded(14_100);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(shop);
     world.pair(alice, shop);
     world.set(alice, "contact/me/name", "CANARY-kept!");

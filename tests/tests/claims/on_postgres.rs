@@ -154,7 +154,8 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
             .chain([vault.index_key()]);
         secrets.extend(keys.map(|key| ("a key of the vault".to_owned(), key.expose().to_vec())));
     }
-    let (finder, mut found) = (Finder::of(&secrets), Vec::new());
+    let finder = Finder::of(&secrets);
+    let mut found = Vec::new();
     for member in [&mut spare, &mut shop] {
         for part in ["cmdline", "environ"] {
             found.extend(finder.in_bytes(
@@ -232,8 +233,10 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &postgres.url());
-    let (shop, ana) = (company.first("shop"), world.person("Ana"));
-    let (person, key) = (shop.meets(&ana), shop.key("desk --scope read:care"));
+    let shop = company.first("shop");
+    let ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let key = shop.key("desk --scope read:care");
     ana.does("set contact/me/city=CANARY-revoked contact/me/name=CANARY-kept");
     let grant = ana.does("grant shop contact/me/city --purpose care --yes")["grant"]
         .as_str()
@@ -261,10 +264,8 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     // Pages that are not yet used again hold the old rows too.
     let all_rows = [present, rows(&postgres, "old")].concat();
     let opened_with = |database: &str| {
-        let (rows, vaults) = (
-            all_rows.iter().cloned().collect(),
-            vec![vault(&postgres, database, &company)],
-        );
+        let rows = all_rows.iter().cloned().collect();
+        let vaults = vec![vault(&postgres, database, &company)];
         let spoils = plunder(
             &Loot {
                 rows,

@@ -138,7 +138,8 @@ fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() 
 /// Our crates that the manifest of this one reaches, also through others, on any target and in its
 /// tests.
 fn dependencies_of(name: &str) -> BTreeSet<String> {
-    let (mut reached, mut unread) = (BTreeSet::new(), vec![name.to_owned()]);
+    let mut reached = BTreeSet::new();
+    let mut unread = vec![name.to_owned()];
     while let Some(name) = unread.pop() {
         let folder = CRATES
             .iter()
@@ -169,8 +170,10 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
     } else {
         file.with_extension("")
     };
-    let (mut lines, mut code, mut modules, mut files) =
-        (text.lines(), Vec::new(), Vec::new(), Vec::new());
+    let mut lines = text.lines();
+    let mut code = Vec::new();
+    let mut modules = Vec::new();
+    let mut files = Vec::new();
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
@@ -193,7 +196,8 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
 /// Adds the imports of a module and of the modules that it declares.
 fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mut Imports) {
     let (code, modules) = code_and_modules(file);
-    let (code, mut used) = (code.join(" "), Vec::new());
+    let code = code.join(" ");
+    let mut used = Vec::new();
     for (child, file) in &modules {
         let child = [module, &[child]].concat();
         read(file, &child, layer, imports);
@@ -218,7 +222,9 @@ fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mu
 /// The absolute paths that the path or `use` tree at the start of `code` names.
 fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
     let is_sign = |letter: char| !letter.is_alphanumeric() && letter != '_';
-    let (mut path, mut groups, mut found) = (module.to_vec(), Vec::new(), Vec::new());
+    let mut path = module.to_vec();
+    let mut groups = Vec::new();
+    let mut found = Vec::new();
     for piece in code.split_inclusive(is_sign) {
         let (word, sign) = piece.split_at(piece.trim_end_matches(is_sign).len());
         match word {
@@ -264,7 +270,8 @@ fn module_of_page(path: &[&str]) -> String {
 
 /// The shortest chain of imports from a module back to itself.
 fn circle<'a>(imports: &'a Imports, start: &'a str) -> Option<Vec<&'a str>> {
-    let (mut reached, mut next) = (vec![(start, Vec::new())], 0);
+    let mut reached = vec![(start, Vec::new())];
+    let mut next = 0;
     while let Some((from, chain)) = reached.get(next).cloned() {
         for (to, import) in imports.get(from).into_iter().flatten() {
             let chain = [&chain[..], &[import.as_str()]].concat();

@@ -118,12 +118,11 @@ impl Tab {
 fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     let world = World::new(Engine::Sled);
     let [alice, shop, rival] = three(&world);
-    let (hers, its, id) = (
-        Tab::of(&alice),
-        Tab::of(&shop),
-        asks(&alice, &shop, "access"),
-    );
-    let (path, reply) = (format!("/requests/{id}"), format!("/requests/{id}/reply"));
+    let hers = Tab::of(&alice);
+    let its = Tab::of(&shop);
+    let id = asks(&alice, &shop, "access");
+    let path = format!("/requests/{id}");
+    let reply = format!("/requests/{id}/reply");
     assert!(its.get("/requests").contains(&path) && its.get("/requests/received").contains(&path));
     assert!(its.get("/").contains(&path));
     let again = its.post(&reply, "outcome=refuse&told=Carrier");
@@ -170,10 +169,8 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     shop.awaits("contact/me/city", "alice", "Lyon");
     shop.does("grant alice order/7/item --purpose care --mode give --yes");
     let its = Tab::of(&shop);
-    let (customer, stopping) = (
-        its.get("/customers/alice"),
-        its.get("/take-back?from=alice"),
-    );
+    let customer = its.get("/customers/alice");
+    let stopping = its.get("/take-back?from=alice");
     assert!(customer.contains("is lending you one detail") && !customer.contains("your city"));
     assert!(
         stopping.contains("keeps what you gave it permanently")

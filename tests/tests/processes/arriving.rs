@@ -11,7 +11,8 @@ const CITY: &str = "contact/me/city";
 
 /// A person whom nobody can dial, and a shop that reads her city.
 pub fn lent(world: &World, ana: Node, until: &str) -> (Node, Node) {
-    let (ana, shop) = (ana.only_dialling().started(), world.vendor("shop"));
+    let ana = ana.only_dialling().started();
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
     ana.does("set contact/me/city=Lyon");
     ana.does(&format!(
@@ -74,7 +75,8 @@ fn a_company_that_moved_hears_of_a_revocation_once_the_person_says_whose_invitat
         "{access}"
     );
 
-    let (thief, text) = (world.vendor("thief"), invitation(&shop));
+    let thief = world.vendor("thief");
+    let text = invitation(&shop);
     assert_eq!(
         ana.refused(&format!("accept {text} --moved shop")).exit,
         2,

@@ -107,7 +107,8 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
             "grant shop contact/me/{field} --purpose care --yes"
         )))
     };
-    let (kept, taken) = (give("city"), give("phone"));
+    let kept = give("city");
+    let taken = give("phone");
     shop.awaits("contact/me/phone", from, "1");
     let file = world.place().join("alice.backup");
     alice.does(&format!("backup {}", file.display()));
@@ -242,7 +243,8 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     alice.does("set contact/me/city=Lyon");
     alice.does("set contact/former/city=Nice");
     alice.does("remove contact/former --yes");
-    let (then, versions) = (records(&alice), alice.items("history contact/me/city"));
+    let then = records(&alice);
+    let versions = alice.items("history contact/me/city");
     let file = world.place().join("alice.backup");
     let made = alice.does(&format!("backup {}", file.display()));
     let about = fs::metadata(&file).unwrap();
@@ -352,8 +354,10 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         node.does(&format!("backup {}", path.display()));
         fs::read(path).unwrap()
     };
-    let (whole, other) = (backup_of(&alice, "whole"), backup_of(&alice, "other"));
-    let (starts, others) = (parts(&whole), parts(&other));
+    let whole = backup_of(&alice, "whole");
+    let other = backup_of(&alice, "other");
+    let starts = parts(&whole);
+    let others = parts(&other);
     let count = starts.len() - 1;
     assert!(count >= 4, "{count} parts");
     let changed = |at: usize| {
@@ -394,7 +398,8 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         ),
         ("bytes behind it", [&whole[..], b"more"].concat()),
     ];
-    let (nowhere, file) = (world.nowhere("nowhere"), place.join("case"));
+    let nowhere = world.nowhere("nowhere");
+    let file = place.join("case");
     for (case, bytes) in cases {
         fs::write(&file, bytes).unwrap();
         let refused = restored(&nowhere, &file, &alice.phrase, engine)
@@ -462,11 +467,9 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
 fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
     let world = World::new(engine);
     let alice = with_records(&world, "alice");
-    let (file, pipe, words) = (
-        world.place().join("file"),
-        world.place().join("pipe"),
-        world.place().join("words"),
-    );
+    let file = world.place().join("file");
+    let pipe = world.place().join("pipe");
+    let words = world.place().join("words");
     alice.does(&format!("backup {}", file.display()));
     fs::write(&words, &alice.phrase).unwrap();
     assert!(
@@ -576,11 +579,9 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
     alice.start();
     let mut canaries = Vec::new();
     for number in 0..40 {
-        let (value, field, id) = (
-            format!("canary-value-{number:03}x"),
-            format!("canaryfield{number:03}x"),
-            format!("canary-id-{number:03}x"),
-        );
+        let value = format!("canary-value-{number:03}x");
+        let field = format!("canaryfield{number:03}x");
+        let id = format!("canary-id-{number:03}x");
         alice
             .types_with(
                 &format!("set canarykind/{id}/{field}"),

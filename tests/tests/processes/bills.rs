@@ -54,10 +54,8 @@ pub fn invoice(
 /// A mail with one file. `dmarc` is what the provider found.
 fn mail(name: &str, domain: &str, dmarc: &str, file: &[u8]) -> Vec<u8> {
     static SENT: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
-    let (number, file) = (
-        SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed),
-        BASE64_MIME.encode(file),
-    );
+    let number = SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+    let file = BASE64_MIME.encode(file);
     let mail = format!(
         "Authentication-Results: mx.post.example; dmarc={dmarc} header.from={domain}\r\n\
          From: {name} <facture@{domain}>\r\nTo: {ANA}\r\nSubject: Votre facture\r\nMessage-ID: <{number}@{domain}>\r\n\
@@ -140,7 +138,8 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
 fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     let bill = |reference, total, iban| {
         invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x()
     };
@@ -237,7 +236,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     assert_eq!(ana.items("documents --company Belvoir").len(), 2);
     assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
     assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
-    let (table, news) = (ana.types("documents").good().said(), today(&ana).concat());
+    let table = ana.types("documents").good().said();
+    let news = today(&ana).concat();
     assert!(
         table
             .lines()
@@ -266,7 +266,8 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
             json!(["paid", [], false, []])
         ]
     );
-    let (plain, saved) = (id(&ana, "B-77"), world.place().join("saved.pdf"));
+    let plain = id(&ana, "B-77");
+    let saved = world.place().join("saved.pdf");
     assert_eq!(
         ana.refused(&format!("documents correct {plain} --amount much"))
             .code,
@@ -395,7 +396,8 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 #[test]
 fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected() {
     let world = World::new(Engine::Sled);
-    let (ana, file) = (world.person("ana"), world.place().join("bill.pdf"));
+    let ana = world.person("ana");
+    let file = world.place().join("bill.pdf");
     let bill = Invoice {
         direct_debit: true,
         ..invoice("Belvoir Ltd", "W-1", "64.20", [day(-60), day(3)], "")

@@ -148,7 +148,8 @@ fn main_job(habits: u8, code: Code, all_screens: bool) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     browser.audits = all_screens && browser.habits.scripts;
-    let (desktop, shop) = (Desktop::new(&world, "ana"), world.vendor("Trois Ponts"));
+    let desktop = Desktop::new(&world, "ana");
+    let shop = world.vendor("Trois Ponts");
     let mut visit = Visit {
         browser,
         desktop,
@@ -229,7 +230,8 @@ impl Visit {
     }
 
     fn connect(&self, code: Code) {
-        let (browser, picture) = (&self.browser, self.world.place().join("code.png"));
+        let browser = &self.browser;
+        let picture = self.world.place().join("code.png");
         let mut inviting = self
             .shop
             .begins(&format!("invite --yes --json --png {}", picture.display()));
@@ -343,10 +345,12 @@ impl Visit {
 /// Another server on this computer: its port, and the head of each request that it gets.
 fn site(html: String) -> (u16, mpsc::Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let (port, (heard, requests)) = (listener.local_addr().unwrap().port(), mpsc::channel());
+    let port = listener.local_addr().unwrap().port();
+    let (heard, requests) = mpsc::channel();
     std::thread::spawn(move || {
         for mut stream in listener.incoming().flatten() {
-            let (heard, html) = (heard.clone(), html.clone());
+            let heard = heard.clone();
+            let html = html.clone();
             std::thread::spawn(move || {
                 let _ = heard.send(
                     BufReader::new(&stream)

@@ -129,7 +129,8 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.does("set contact/me/name=Ana contact/me/country=FR");
     let wish = text(&ana.does("intent add Power --category energy")["intent"]);
-    let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
+    let mut page = enter(&ana);
+    let home = format!("/buy/{wish}");
     let [tariff, usage, switch] =
         ["tariff", "usage", "switch"].map(|word| format!("{home}/{word}"));
     page.submit(
@@ -198,7 +199,8 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
             expected,
             "{form}: {today}"
         );
-        let (contracts, is_done) = (read(&mut page, "/contracts"), form == "stage=done");
+        let contracts = read(&mut page, "/contracts");
+        let is_done = form == "stage=done";
         let said =
             ["switched supplier", "Next payment around"].map(|phrase| contracts.contains(phrase));
         assert_eq!(said, [is_done, !is_done], "{form}: {contracts}");
@@ -235,7 +237,8 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
         "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
     );
     let wish = text(&ana.does("intent add Power --category energy")["intent"]);
-    let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
+    let mut page = enter(&ana);
+    let home = format!("/buy/{wish}");
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
     ana.does(&format!(
@@ -271,12 +274,11 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
 #[test]
 fn a_choice_lends_only_what_was_shown() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
-    let (wish, file) = (
-        wish(&ana, "--terms SD-BASE-DP"),
-        world.place().join("offer.json"),
-    );
+    let wish = wish(&ana, "--terms SD-BASE-DP");
+    let file = world.place().join("offer.json");
     let publish = |name: &str, once: &str, more: Value| {
         let mut offer =
             json!({ "name": name, "category": "moving", "areas": ["FR"], "terms": ["SD-BASE-DP"] });
@@ -345,7 +347,8 @@ fn a_choice_lends_only_what_was_shown() {
     shop.awaits(NAME, "ana", "Anastasia");
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
     assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));
-    let (mut page, customer) = (enter(&shop), text(&shop.items("peers")[0]["id"]));
+    let mut page = enter(&shop);
+    let customer = text(&shop.items("peers")[0]["id"]);
     assert!(read(&mut page, "/").contains("A customer chose “Van”"));
     assert!(read(&mut page, &format!("/customers/{customer}")).contains("Chosen offerVan"));
 }

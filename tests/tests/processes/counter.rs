@@ -13,11 +13,9 @@ use crate::{
 #[test]
 fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana, ben) = (
-        world.vendor("shop"),
-        world.person("ana"),
-        world.person("ben"),
-    );
+    let mut shop = world.vendor("shop");
+    let ana = world.person("ana");
+    let ben = world.person("ben");
     let picture = world.place().join("code.png").display().to_string();
     assert_eq!(ana.refused("code add").code, "usage");
     assert_eq!(shop.refused(&format!("code --png {picture}")).code, "usage");
@@ -29,7 +27,8 @@ fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let code = shop.does(
         "code add --ask contact/me/city --optional contact/me/phone --purpose delivery --for 30d",
     );
-    let (id, text) = (code["id"].as_str().unwrap(), code["code"].as_str().unwrap());
+    let id = code["id"].as_str().unwrap();
+    let text = code["code"].as_str().unwrap();
     let said = shop.types(&format!("code --png {picture}")).good().said();
     assert!(
         said.contains(text) && said.contains("only works on this computer"),
@@ -111,11 +110,9 @@ fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
 #[test]
 fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana, ben) = (
-        world.vendor("shop"),
-        world.person("ana"),
-        world.person("ben"),
-    );
+    let mut shop = world.vendor("shop");
+    let ana = world.person("ana");
+    let ben = world.person("ben");
     let picture = world.place().join("code.png").display().to_string();
     for line in ["code add", "invite --yes"] {
         assert_eq!(
@@ -153,7 +150,8 @@ fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
 #[test]
 fn a_shop_learns_that_its_own_market_allows_more_customers() {
     let world = World::new(Engine::Sled);
-    let (mut shop, address) = (world.vendor("shop"), format!("127.0.0.1:{}", free_port()));
+    let mut shop = world.vendor("shop");
+    let address = format!("127.0.0.1:{}", free_port());
     let serve = format!("market serve --url http://{address} --listen {address} --json --scale");
     assert_eq!(
         world.nowhere("greedy").types(&format!("{serve} 17")).exit,
@@ -177,7 +175,8 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
 #[test]
 fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_ended() {
     let world = World::new(Engine::Sled);
-    let (mut shop, mut ana) = (world.vendor("shop"), world.home("ana", "person"));
+    let mut shop = world.vendor("shop");
+    let mut ana = world.home("ana", "person");
     let (clock, environment) = Clock::beside(&ana.home);
     ana.environment = environment;
     // The story ends at the true time, at which the shop runs.
@@ -260,10 +259,8 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     );
     assert!(ana.items("grants").is_empty());
 
-    let (mut page, ask) = (
-        enter(&ana),
-        format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap()),
-    );
+    let mut page = enter(&ana);
+    let ask = format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap());
     for day in ["", "2001-01-01"] {
         let again = page
             .submit(
@@ -285,7 +282,8 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
 #[test]
 fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_market() {
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (world.vendor("shop"), world.person("ana"));
+    let shop = world.vendor("shop");
+    let ana = world.person("ana");
     let retry = |body: serde_json::Value| request(&ana, "POST", "/v1/retries", &body.to_string());
     let invited = request(&shop, "POST", "/v1/invitations", "{}").json();
     assert_eq!(
@@ -324,7 +322,8 @@ fn keep_trying(node: &Node, code: &str) {
 
 /// Today with all its news. A jump of the clock closes the page, so it is opened first.
 fn today(node: &Node) -> String {
-    let (mut page, mut shown) = (enter(node), String::new());
+    let mut page = enter(node);
+    let mut shown = String::new();
     if page.get("/").status != 200 {
         page.submit("/open", "/open", "");
     }

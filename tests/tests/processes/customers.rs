@@ -31,11 +31,9 @@ fn accessed(customer: &Node, shop: &Node) -> String {
 #[test]
 fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
     let world = World::new(Engine::Sled);
-    let (shop, eve, ben) = (
-        world.vendor("shop"),
-        world.person("10042"),
-        world.person("Ben"),
-    );
+    let shop = world.vendor("shop");
+    let eve = world.person("10042");
+    let ben = world.person("Ben");
     invites(&shop, &eve, "--account 10077");
     let orders = file(
         &world,
@@ -58,7 +56,8 @@ fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
     );
     invites(&shop, &ben, "--account 10042");
     assert_eq!(shop.does(&import)["new"], 1);
-    let (hers, his) = (accessed(&eve, &shop), accessed(&ben, &shop));
+    let hers = accessed(&eve, &shop);
+    let his = accessed(&ben, &shop);
     assert!(
         hers.contains("her chair") && !hers.contains("his lamp"),
         "{hers}"
@@ -72,11 +71,9 @@ fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
 #[test]
 fn two_customers_rows_with_one_id_stay_two_records_and_an_export_moves_none() {
     let world = World::new(Engine::Sled);
-    let (shop, ana, ben) = (
-        world.vendor("shop"),
-        world.person("Ana"),
-        world.person("Ben"),
-    );
+    let shop = world.vendor("shop");
+    let ana = world.person("Ana");
+    let ben = world.person("Ben");
     invites(&shop, &ana, "--account A1");
     invites(&shop, &ben, "--account B2");
     let import = |rows: &str| {
@@ -130,9 +127,11 @@ fn two_customers_rows_with_one_id_stay_two_records_and_an_export_moves_none() {
 #[test]
 fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() {
     let world = World::new(Engine::Sled);
-    let (shop, eve) = (world.vendor("shop"), world.person("10042"));
+    let shop = world.vendor("shop");
+    let eve = world.person("10042");
     invites(&shop, &eve, "");
-    let (tab, set) = (Tab::of(&shop), "set order/1/item=lamp --about 10042");
+    let tab = Tab::of(&shop);
+    let set = "set order/1/item=lamp --about 10042";
     let screen = format!(
         "/customers/{}",
         shop.does("peers show peer-10042")["id"].as_str().unwrap()
@@ -155,7 +154,8 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
 #[test]
 fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
+    let shop = world.vendor("shop");
+    let ana = world.person("Ana");
     invites(&shop, &ana, "--account 1");
     shop.does("set order/1/item=lamp --about 1");
     let id = asks(&ana, &shop, "erase");
@@ -175,7 +175,8 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
 #[test]
 fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared() {
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
+    let shop = world.vendor("shop");
+    let ana = world.person("Ana");
     let words = ana.does(&format!(
         "accept {} --yes",
         shop.does("code add")["code"].as_str().unwrap()
@@ -187,10 +188,8 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
             .filter(|peer| peer["state"] == "paired")
     };
     let peer = allod_harness::eventually("she is a customer", 60, known);
-    let (tab, path) = (
-        Tab::of(&shop),
-        format!("/customers/{}/number", peer["id"].as_str().unwrap()),
-    );
+    let tab = Tab::of(&shop);
+    let path = format!("/customers/{}/number", peer["id"].as_str().unwrap());
     let listed: String = words
         .as_array()
         .unwrap()

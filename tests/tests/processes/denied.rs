@@ -38,7 +38,8 @@ fn a_node_that_may_write_no_larger_file_says_so_and_loses_nothing(engine: Engine
     // Blocks of 512 bytes: the size of a store with nothing in it, and some records more.
     alice.inside = after("ulimit -f 4000");
     alice.start();
-    let (text, file) = ("x".repeat(60_000), world.place().join("text"));
+    let text = "x".repeat(60_000);
+    let file = world.place().join("text");
     fs::write(&file, &text).unwrap();
     let mut kept = 0;
     let refused = loop {
@@ -232,7 +233,8 @@ fn ctrl_c_where_a_passphrase_is_asked_for_ends_the_start_and_nothing_is_wrong_wi
 #[test]
 fn sigterm_where_a_passphrase_is_asked_for_leaves_the_terminal_as_it_was() {
     let world = World::new(Engine::Sled);
-    let ((alice, _), bob) = (sealed_home(&world), world.nowhere("bob"));
+    let (alice, _) = sealed_home(&world);
+    let bob = world.nowhere("bob");
     let elsewhere = World::new(Engine::Sled);
     let (mut locked, _) = sealed_home(&elsewhere);
     locked.start();
@@ -248,7 +250,8 @@ fn sigterm_where_a_passphrase_is_asked_for_leaves_the_terminal_as_it_was() {
             in_shell(node, line)
         );
         let mut asking = shell(&format!("tty; {command}; echo ended: $?; stty -a"));
-        let (terminal, process) = (asking.line_with("/dev/"), asking.line_with("process "));
+        let terminal = asking.line_with("/dev/");
+        let process = asking.line_with("process ");
         asking.prompt("assphrase");
         until("what is typed is not seen", 20, || {
             let modes = Command::new("stty")

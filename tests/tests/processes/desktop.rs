@@ -191,7 +191,8 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
 fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
-    let (place, system) = (world.place(), world.place().join("system"));
+    let place = world.place();
+    let system = world.place().join("system");
     let shell = |script: &str| {
         output(
             Command::new("sh")
@@ -248,10 +249,8 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
             "systemd-analyze security --offline=yes --threshold=20 ./{unit}"
         ));
     }
-    let (desktop, installed) = (
-        Desktop::new(&world, "system/home/ana"),
-        system.join("usr/bin/allod"),
-    );
+    let desktop = Desktop::new(&world, "system/home/ana");
+    let installed = system.join("usr/bin/allod");
     let allod = |program: &Path, line: &str| output(desktop.command(program).args(line.split(' ')));
     for line in [
         "init --name Ana --no-passphrase",

@@ -28,11 +28,9 @@ pub fn device(node: &Node, what: &str, is_so: impl Fn(&Value) -> bool) -> Value 
 #[test]
 fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     let world = World::new(Engine::Sled);
-    let (mut laptop, desk, shop) = (
-        world.person("laptop"),
-        world.person("desk"),
-        world.vendor("shop"),
-    );
+    let mut laptop = world.person("laptop");
+    let desk = world.person("desk");
+    let shop = world.vendor("shop");
     pair(&shop, &laptop);
     laptop.does(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
     let loan = laptop.does(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
@@ -109,11 +107,9 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
 #[test]
 fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     let world = World::new(Engine::Sled);
-    let (ana, thief, shop) = (
-        world.person("ana"),
-        world.person("thief"),
-        world.vendor("shop"),
-    );
+    let ana = world.person("ana");
+    let thief = world.person("thief");
+    let shop = world.vendor("shop");
     ana.does(&format!("set {CITY}=Lyon"));
     link(&thief, "devices add", &ana, "accept");
     assert!(ana.items("devices").is_empty());

@@ -75,7 +75,8 @@ impl Visitor {
 fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her() {
     require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
-    let ((shop, gateway), ana) = (shop(&world), world.person("ana"));
+    let (shop, gateway) = shop(&world);
+    let ana = world.person("ana");
     let key = shop.does("keys add site --scope connect --scope feed");
     let mut site = Running::start(example("connect_website.py", &gateway, &key).arg("0"));
     let address = site.next_line();
@@ -215,7 +216,8 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     require_tools(&["python3", "curl"]);
     let tryton = Tryton::start();
     let world = World::new(Engine::Sled);
-    let ((mut shop, gateway), ana) = (shop(&world), world.person("ana"));
+    let (mut shop, gateway) = shop(&world);
+    let ana = world.person("ana");
     shop.does("systems add tryton");
     let key =
         shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");

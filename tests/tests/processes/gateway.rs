@@ -144,7 +144,8 @@ fn refusal(status: u16, id: &str) -> (u16, String) {
 #[test]
 fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
+    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.does("set contact/me/city=Perpignan contact/me/email=ana@example.org");
     let city = text(&ana.does("grant shop contact/me/city --purpose delivery --yes")["grant"]);
@@ -395,16 +396,12 @@ fn a_web_site_connects_an_invented_customer_whose_request_a_system_answers() {
 #[test]
 fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     let world = World::new(Engine::Sled);
-    let (shop, ana, ben) = (
-        Shop::of(world.home("shop", "vendor")),
-        world.person("Ana"),
-        world.person("Ben"),
-    );
-    let (hers, his, key) = (
-        shop.meets(&ana),
-        shop.meets(&ben),
-        shop.key("till --scope give connect feed"),
-    );
+    let shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
+    let ben = world.person("Ben");
+    let hers = shop.meets(&ana);
+    let his = shop.meets(&ben);
+    let key = shop.key("till --scope give connect feed");
     let put = |person: &str, record: &str| format!("PUT /v1/people/{person}/records/{record}");
     let give = |person: &str, record: &str, fields: Value| {
         shop.ok(&key, &put(person, record), json!({ "fields": fields }))

@@ -11,7 +11,8 @@ use super::insights::{bring_statement, enter, read};
 /// Ana has a monthly contract, and the shop has given her two payments, one of them far in the
 /// future.
 pub fn planted(world: &World) -> (Node, Node) {
-    let (ana, shop) = (world.person("Ana"), world.vendor("shop"));
+    let ana = world.person("Ana");
+    let shop = world.vendor("shop");
     pair(&ana, &shop);
     let monthly =
         ["01", "02", "03"].map(|month| format!("2024-{month}-05;PRLV SEPA ONDELLE;-19,99;EUR\n"));
@@ -130,7 +131,8 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
 #[test]
 fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     let world = World::new(Engine::Sled);
-    let (eve, shop) = (world.vendor("Eve"), world.vendor("shop"));
+    let eve = world.vendor("Eve");
+    let shop = world.vendor("shop");
     pair(&shop, &eve);
     eve.does("set transaction/1/amount=500");
     let give = "grant shop transaction/1/amount --purpose care --mode give --yes";
@@ -155,10 +157,8 @@ fn long_readings_with_long_meters_take_little_memory() {
     let record = |number: usize| {
         let [from, to] = ["2022-01-01T00:00:00Z", "2024-03-01T00:00:00Z"]
             .map(|at| json!({ "type": "instant", "value": at }));
-        let (meter, amount) = (
-            text(format!("{number}{}", "m".repeat(20_000))),
-            json!({ "type": "decimal", "value": "790" }),
-        );
+        let meter = text(format!("{number}{}", "m".repeat(20_000)));
+        let amount = json!({ "type": "decimal", "value": "790" });
         let fields = json!({ "from": from, "to": to, "meter": meter, "amount": amount, "unit": text("kWh".into()) });
         json!({ "record": format!("consumption/given-{number}"), "fields": fields })
     };

@@ -75,10 +75,8 @@ fn export(lines: &[Line<'_>]) -> String {
             unit.map_or("lb", |(_, unit)| unit)
         )
     };
-    let (padding, records) = (
-        "\n".repeat(300_000),
-        lines.iter().map(record).collect::<String>(),
-    );
+    let padding = "\n".repeat(300_000);
+    let records = lines.iter().map(record).collect::<String>();
     format!(
         "<!DOCTYPE HealthData [\n<!ELEMENT HealthData (Record*)>\n]>\n<HealthData>{padding}{records}</HealthData>"
     )
@@ -115,15 +113,11 @@ fn figures(node: &Node, what: &str) -> String {
 #[test]
 fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, folder) = (
-        world.person("ana"),
-        world.vendor("shop"),
-        world.place().join("in"),
-    );
-    let (first, plain) = (
-        world.place().join("export.zip"),
-        world.place().join("export.xml"),
-    );
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
+    let folder = world.place().join("in");
+    let first = world.place().join("export.zip");
+    let plain = world.place().join("export.xml");
     fs::write(&first, archive(&FIRST)).unwrap();
     fs::write(&plain, first_export()).unwrap();
     let said = ana

@@ -28,7 +28,8 @@ fn id(answer: &Value, key: &str) -> String {
 #[test]
 fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut watching = [&alice, &shop].map(|node| node.begins("watch --json"));
     pair(&alice, &shop);
     let mut json = Vec::new();
@@ -112,7 +113,8 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
     ]);
     for (node, peer) in [(&alice, "shop"), (&shop, "alice")] {
         for line in lines.iter().chain([&format!("access {peer}")]) {
-            let (programs, people) = (node.types(&format!("{line} --json")), node.types(line));
+            let programs = node.types(&format!("{line} --json"));
+            let people = node.types(line);
             // An error that finds nothing repeats what was typed.
             json.extend(
                 [programs.said(), programs.stderr]

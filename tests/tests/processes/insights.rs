@@ -9,10 +9,8 @@ use crate::today::Today;
 
 /// The variables with which a daemon starts on the morning of this day.
 pub fn clock_at(day: &str) -> Vec<(String, String)> {
-    let (library, morning) = (
-        allod_tests::real::clock::library().unwrap(),
-        format!("@{day} 09:00:00"),
-    );
+    let library = allod_tests::real::clock::library().unwrap();
+    let morning = format!("@{day} 09:00:00");
     [
         ("LD_PRELOAD", library),
         ("FAKETIME", &morning),
@@ -48,10 +46,8 @@ pub fn household(world: &World) -> Node {
     let mut ana = world.home("Ana", "person");
     ana.environment = clock_at("2031-01-06");
     ana.start();
-    let (mut paid, mut used) = (
-        String::new(),
-        "PRM;12345678901234\nDate;Valeur (en kWh)\n".to_owned(),
-    );
+    let mut paid = String::new();
+    let mut used = "PRM;12345678901234\nDate;Valeur (en kWh)\n".to_owned();
     for (year, phone, percent) in [(2029, 19, 100), (2030, 23, 92)] {
         paid += &format!("{year}-03-01;PRLV SEPA SALLE OURCQ ECH/0103 REF {year};-390,00;EUR\n");
         for month in 1..=12_u32 {
@@ -386,7 +382,8 @@ fn sql_adds_exactly_and_only_reads() {
 #[test]
 fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("Ana"), world.vendor("shop"));
+    let ana = world.person("Ana");
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
     ana.does("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
     let first = ana.does("search orle --limit 1");
@@ -478,7 +475,8 @@ fn on_four_mondays_today_says_something_new_and_true() {
             "€53.09 in the week to 26 January",
         ),
     ];
-    let (mut statement, mut earlier) = (String::new(), String::new());
+    let mut statement = String::new();
+    let mut earlier = String::new();
     for ((monday, paid, news, spent), company) in mondays
         .into_iter()
         .zip(["Tilleul", "Belvoir", "Perrin", "Clairval"])

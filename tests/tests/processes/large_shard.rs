@@ -25,7 +25,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     let company = Company::new(binary());
     clones::make(&company, 4, CUSTOMERS).unwrap();
     let mut node = company.join("0");
-    let (api, gateway) = (node.api(), gateway_of(&node));
+    let api = node.api();
+    let gateway = gateway_of(&node);
     let reads = |work: &mut dyn FnMut()| {
         let spent = company.spent(&[], || {
             work();
@@ -42,10 +43,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         );
         for path in ["/", "/customers"] {
             let screen = page.get(path).body.replace(',', "");
-            let (is_counted, is_reading) = (
-                screen.contains("2600 customers"),
-                screen.contains("still reading"),
-            );
+            let is_counted = screen.contains("2600 customers");
+            let is_reading = screen.contains("still reading");
             assert_ne!(
                 is_counted, is_reading,
                 "{path} either has the true count or says why not: {screen}"
@@ -66,7 +65,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         "a start takes {started} reads"
     );
 
-    let (key, mut people) = (company.key(&node), Vec::new());
+    let key = company.key(&node);
+    let mut people = Vec::new();
     let followed = reads(&mut || {
         people = read_feed(&gateway, &key, &mut String::new());
         assert_eq!(
@@ -98,7 +98,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         )
         .unwrap()
     };
-    let (mut grants, mut after) = (Vec::new(), Some(String::new()));
+    let mut grants = Vec::new();
+    let mut after = Some(String::new());
     while let Some(cursor) = after {
         let answer = page("/v1/grants", "700", &cursor);
         grants.extend(items(&answer).iter().map(|grant| grant["peer"].to_string()));
@@ -109,7 +110,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         (CUSTOMERS, CUSTOMERS)
     );
     let listed = reads(&mut || {
-        let (both, first) = (page("/v1/log", "600", ""), page("/v1/log", "301", ""));
+        let both = page("/v1/log", "600", "");
+        let first = page("/v1/log", "301", "");
         let second = page("/v1/log", "299", first["next"].as_str().unwrap());
         assert_eq!([items(&first), items(&second)].concat(), items(&both));
     });
@@ -132,7 +134,8 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
 #[test]
 fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     let company = Company::new(binary());
-    let (shard, mut batch) = (company.shard(), Batch::new());
+    let shard = company.shard();
+    let mut batch = Batch::new();
     shard.database().add_shard(0, &[], &[]).unwrap();
     shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
     let sizes: [(&[u8], &[usize]); 5] = [
@@ -155,7 +158,8 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
         .for_each(|(key, value)| batch.put(key, value));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
 
-    let (store, mut reads) = (PostgresStore::new(shard.clone()), Vec::new());
+    let store = PostgresStore::new(shard.clone());
+    let mut reads = Vec::new();
     store
         .prefetch(&sizes.map(|(prefix, _)| prefix.to_vec()))
         .unwrap();
@@ -177,7 +181,8 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     (0..40).for_each(|row| batch.put(vec![9, row], vec![9]));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
 
-    let (mut store, mut batch) = (PostgresStore::new(shard.clone()), Batch::new());
+    let mut store = PostgresStore::new(shard.clone());
+    let mut batch = Batch::new();
     store
         .prefetch(&Vec::from_iter(
             (0..45).map(|person| vec![person]).chain([vec![3, 0]]),
@@ -203,7 +208,8 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
 
 /// A shard that this process writes, with two rows for each of so many people.
 fn shard_with_people(company: &Company, people: u16) -> Arc<Shard> {
-    let (shard, mut batch) = (company.shard(), Batch::new());
+    let shard = company.shard();
+    let mut batch = Batch::new();
     shard.database().add_shard(0, &[], &[]).unwrap();
     shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
     (0..people).for_each(|person| (0..2).for_each(|row| batch.put(row_of(person, row), vec![1])));
@@ -227,7 +233,8 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
     };
     let reads = || shard.calls().reads.load(Ordering::Relaxed);
     let fetched_ahead = || {
-        let (store, before) = (PostgresStore::new(shard.clone()), answered());
+        let store = PostgresStore::new(shard.clone());
+        let before = answered();
         // It sends nothing while its connection is in use.
         eventually("the database's answer", 60, || {
             let is_answered = answered() > before;
@@ -240,13 +247,15 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
     };
     // On a busy machine the store may give up waiting, and read the rows itself.
     eventually("rows that came ahead", 60, || {
-        let (store, before) = (fetched_ahead(), reads());
+        let store = fetched_ahead();
+        let before = reads();
         store.prefetch(&prefixes).unwrap();
         assert_eq!(store.get(&row_of(39, 0)).unwrap(), Some(vec![1]));
         (reads() == before).then_some(())
     });
 
-    let (mut store, mut batch) = (fetched_ahead(), Batch::new());
+    let mut store = fetched_ahead();
+    let mut batch = Batch::new();
     batch.put(row_of(1, 0), vec![2]);
     batch.delete(row_of(2, 0));
     store.commit(&batch).unwrap();
@@ -268,7 +277,8 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
 #[test]
 fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_behind_her() {
     let company = Company::new(binary());
-    let (shard, mut batch) = (shard_with_people(&company, 80), Batch::new());
+    let shard = shard_with_people(&company, 80);
+    let mut batch = Batch::new();
     (2..200).for_each(|row| batch.put(row_of(45, row), vec![2]));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
     let prefixes = |people: std::ops::Range<u16>| {
@@ -287,7 +297,8 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
         (reads() == before).then_some(())
     });
 
-    let (store, crowded) = (PostgresStore::new(shard.clone()), prefixes(40..80));
+    let store = PostgresStore::new(shard.clone());
+    let crowded = prefixes(40..80);
     store.fetch_ahead(crowded.clone());
     store.prefetch(&crowded).unwrap();
     let before = reads();
@@ -311,10 +322,8 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
 fn a_long_range_is_counted_without_reading_it() {
     let company = Company::new(binary());
     let shard = shard_with_people(&company, 5_000);
-    let (store, before) = (
-        PostgresStore::new(shard.clone()),
-        shard.calls().reads.load(Ordering::Relaxed),
-    );
+    let store = PostgresStore::new(shard.clone());
+    let before = shard.calls().reads.load(Ordering::Relaxed);
     assert_eq!(
         store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(),
         9_999

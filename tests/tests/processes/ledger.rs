@@ -84,7 +84,8 @@ struct Payment {
 /// Every eleventh payment is the same as the one before it: two coffees on one day.
 fn payment(number: usize) -> Payment {
     let number = number - usize::from(number % 11 == 1);
-    let (bank, turn) = (number % BANKS.len(), number / BANKS.len());
+    let bank = number % BANKS.len();
+    let turn = number / BANKS.len();
     let cents = (1 + number * 7919 % 250_000) as i64 * if turn.is_multiple_of(5) { 1 } else { -1 };
     // Money that came back from the shop would be a refund.
     let other_side = if cents < 0 {
@@ -112,10 +113,8 @@ fn written(
     }: &Payment,
     id: String,
 ) -> String {
-    let (size, is_out) = (
-        format!("{},{:02}", cents.abs() / 100, cents.abs() % 100),
-        *cents < 0,
-    );
+    let size = format!("{},{:02}", cents.abs() / 100, cents.abs() % 100);
+    let is_out = *cents < 0;
     let signed = if is_out {
         format!("-{size}")
     } else {
@@ -151,7 +150,8 @@ fn written(
 fn counts_and_monthly_sums_are_right_to_the_cent() {
     let ledger: Vec<_> = (0..5_000).map(payment).collect();
     let world = World::new(Engine::Sled);
-    let (alice, folder) = (world.person("alice"), tempfile::tempdir().unwrap());
+    let alice = world.person("alice");
+    let folder = tempfile::tempdir().unwrap();
     for (turn, first) in [4, 1, 5, 3, 2].into_iter().enumerate() {
         for (bank, (head, form, tail)) in BANKS.iter().enumerate() {
             let own = ledger.iter().filter(|payment| {
@@ -237,7 +237,8 @@ fn by_month(payments: impl Iterator<Item = (usize, i64)>) -> BTreeMap<usize, (us
     let mut months = BTreeMap::new();
     for (month, cents) in payments {
         let (count, sum) = months.entry(month).or_insert((0, 0));
-        (*count, *sum) = (*count + 1, *sum + cents);
+        *count = *count + 1;
+        *sum = *sum + cents;
     }
     months
 }

@@ -34,7 +34,8 @@ pub fn has(text: &str, parts: &[&str]) {
 #[test]
 fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     let world = World::new(Engine::Sled);
-    let (mut ana, here) = (tenant(&world), world.place().display());
+    let mut ana = tenant(&world);
+    let here = world.place().display();
     let unconfirmed = ana.types(&format!("rights request Perrin erase --to {here}"));
     has(
         &unconfirmed.stderr,
@@ -132,11 +133,9 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
 #[test]
 fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (
-        tenant(&world),
-        world.person("evil"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let evil = world.person("evil");
+    let here = world.place().display();
     evil.does("companies add Planted --email spy@evil.example");
     evil.does(&format!("export --to {here}/data.json"));
     let scan: String = (0..60_000).map(|line| format!("%PDF-{line}\n")).collect();
@@ -165,11 +164,9 @@ fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
 #[test]
 fn an_answer_adds_nothing_to_a_lent_column() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (
-        tenant(&world),
-        world.vendor("shop"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let shop = world.vendor("shop");
+    let here = world.place().display();
     pair(&ana, &shop);
     ana.does("set transaction/1/amount=5");
     ana.does("grant shop 'transaction/*/amount' --purpose delivery --yes");
@@ -192,11 +189,9 @@ fn an_answer_adds_nothing_to_a_lent_column() {
 #[test]
 fn a_strangers_export_cannot_redirect_a_letter() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (
-        tenant(&world),
-        world.person("evil"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let evil = world.person("evil");
+    let here = world.place().display();
     evil.does("companies add Perrin --email spy@evil.example");
     evil.does(&format!("export --to {here}/orders.json"));
     assert_eq!(
@@ -212,11 +207,9 @@ fn a_strangers_export_cannot_redirect_a_letter() {
 #[test]
 fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (
-        tenant(&world),
-        world.vendor("shop"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let shop = world.vendor("shop");
+    let here = world.place().display();
     pair(&ana, &shop);
     ana.does("grant shop contact/me/city --purpose delivery --yes");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
@@ -298,11 +291,9 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
 #[test]
 fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (
-        tenant(&world),
-        world.vendor("shop"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let shop = world.vendor("shop");
+    let here = world.place().display();
     pair(&ana, &shop);
     has(
         &ana.types("rights request shop erase --yes").good().stderr,
@@ -352,7 +343,8 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
 #[test]
 fn the_persons_email_goes_into_a_letter_only_if_it_is_one_address() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (tenant(&world), world.place().display());
+    let ana = tenant(&world);
+    let here = world.place().display();
     let write =
         |right| text_of(&ana.does(&format!("rights request Perrin {right} --to {here} --yes")));
     has(&write("access"), &["ana@mail.example"]);

@@ -39,11 +39,9 @@ fn rows(shop: &Node, are_linked: bool) -> Vec<String> {
 #[test]
 fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     let world = World::new(Engine::Sled);
-    let (shop, ben, eve) = (
-        world.vendor("shop"),
-        world.person("Ben"),
-        world.person("0041"),
-    );
+    let shop = world.vendor("shop");
+    let ben = world.person("Ben");
+    let eve = world.person("0041");
     invites(&shop, &ben, "--account 0042");
     invites(&shop, &eve, "");
     let import = format!("import {} --yes --number", file(&world, "list.csv", LIST));
@@ -90,11 +88,10 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     assert_eq!(shop.does(&format!("{import} client_no"))["new"], 8);
     assert_eq!(rows(&shop, true), ["Ben", "Camille", "Zoé"]);
 
-    let (its, his) = (Tab::of(&shop), listed(&shop, true).remove(0));
-    let (record, person) = (
-        his["contact"]["record"].as_str().unwrap(),
-        his["who"]["person"].as_str().unwrap(),
-    );
+    let its = Tab::of(&shop);
+    let his = listed(&shop, true).remove(0);
+    let record = his["contact"]["record"].as_str().unwrap();
+    let person = his["who"]["person"].as_str().unwrap();
     assert!(
         its.get(&format!("/data/{record}"))
             .contains(&format!("/customers/{person}"))
@@ -268,11 +265,9 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
 #[test]
 fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of_it() {
     let world = World::new(Engine::Sled);
-    let (shop, camille, eve) = (
-        world.vendor("shop"),
-        world.person("Cam"),
-        world.person("Camille"),
-    );
+    let shop = world.vendor("shop");
+    let camille = world.person("Cam");
+    let eve = world.person("Camille");
     shop.does(&format!(
         "import {} --yes --number client_no",
         file(&world, "list.csv", LIST)
@@ -338,7 +333,8 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     // by her number.
     invites(&shop, &camille, "");
     let id = asks(&camille, &shop, "erase");
-    let (path, reply) = (format!("/requests/{id}"), format!("/requests/{id}/reply"));
+    let path = format!("/requests/{id}");
+    let reply = format!("/requests/{id}/reply");
     assert!(!its.get(&path).contains(&card));
     assert!(its.post(&reply, "search=yes&q=martin+690").contains(&card));
     shop.does("peers account Cam 0041");

@@ -90,10 +90,8 @@ fn no_mail_counts_twice_after_kills_new_numbers_or_a_move_and_a_refused_password
         ana.start();
     }
     let counts = |ana: &Node| {
-        let (all, documents) = (
-            ana.items("mail")[0]["mails"].clone(),
-            ana.items("documents").len(),
-        );
+        let all = ana.items("mail")[0]["mails"].clone();
+        let documents = ana.items("documents").len();
         json!([
             all,
             mails_of(ana, "shop.example"),
@@ -199,7 +197,8 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     };
     allow(0);
     let world = World::new(Engine::Redb);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     connect(&server, &ana);
     let first = sync(&ana);
     assert_eq!(

@@ -142,11 +142,10 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
     let server = MailServer::start(&[ANA, SHOP]);
     let world = World::new(Engine::Sled);
     let mut ana = world.person("Ana");
-    let (add, password) = (server.add_words(ANA).join(" "), server.password(ANA));
-    let (imaps, ca) = (
-        format!("imaps://localhost:{}", server.imaps),
-        server.ca.display().to_string(),
-    );
+    let add = server.add_words(ANA).join(" ");
+    let password = server.password(ANA);
+    let imaps = format!("imaps://localhost:{}", server.imaps);
+    let ca = server.ca.display().to_string();
     for (line, code, exit) in [
         (format!("{add} --user {SHOP}"), "login_refused", 5),
         (
@@ -220,7 +219,8 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     let server = MailServer::start(&[ANA]);
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
-    let (ana, password) = (world.person("Ana"), server.password(ANA));
+    let ana = world.person("Ana");
+    let password = server.password(ANA);
     let type_address = |address| {
         browser.fill("#mailbox", address);
         browser.follow("form.part .actions button");

@@ -128,10 +128,8 @@ fn her_reply_goes_once_as_it_was_shown_and_never_to_a_stranger() {
             .find(|reply| reply["subject"] == subject);
         found.unwrap()["reply"].as_str().unwrap().to_owned()
     };
-    let (mut page, home) = (
-        Http::entering(ana.does("open")["url"].as_str().unwrap()),
-        format!("/requests/{id}"),
-    );
+    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let home = format!("/requests/{id}");
     let preview = |page: &mut Http, reply: &str, more: (&str, &str)| {
         page.submit(
             &home,
@@ -285,7 +283,8 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     );
     assert_eq!(unconfirmed.exit, 2);
 
-    let (home, seen) = (format!("/requests/{id}"), fingerprint(&ana, &id));
+    let home = format!("/requests/{id}");
+    let seen = fingerprint(&ana, &id);
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
     has(
         &page.get(&home).body,
@@ -393,10 +392,8 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
         today.contains("Perrin replied to your letter") && !today.contains("no reply yet"),
         "{today}"
     );
-    let (screen, terminal) = (
-        page.get(&home).body,
-        ana.types(&format!("rights show {id}")).good().said(),
-    );
+    let screen = page.get(&home).body;
+    let terminal = ana.types(&format!("rights show {id}")).good().said();
     has(
         &screen,
         &[
@@ -492,11 +489,10 @@ fn swallowing(port: u16) -> u16 {
     thread::spawn(move || {
         let has_swallowed = Arc::new(AtomicBool::new(false));
         for client in listener.incoming().flatten() {
-            let (server, is_mute) = (
-                TcpStream::connect(("127.0.0.1", port)).unwrap(),
-                Arc::new(AtomicBool::new(false)),
-            );
-            let (mutes, has_swallowed) = (Arc::clone(&is_mute), Arc::clone(&has_swallowed));
+            let server = TcpStream::connect(("127.0.0.1", port)).unwrap();
+            let is_mute = Arc::new(AtomicBool::new(false));
+            let mutes = Arc::clone(&is_mute);
+            let has_swallowed = Arc::clone(&has_swallowed);
             let watch = move |count| {
                 mutes.fetch_or(
                     count > 1_700 && !has_swallowed.swap(true, Ordering::SeqCst),
@@ -527,10 +523,8 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     let mut ana = tenant(&world);
     server.connect(&ana, ANA);
     let id = draft(&world, &ana, "Perrin");
-    let (seen, sending) = (
-        fingerprint(&ana, &id),
-        ana.begins(&format!("rights send {id} --yes")),
-    );
+    let seen = fingerprint(&ana, &id);
+    let sending = ana.begins(&format!("rights send {id} --yes"));
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
     ana.crash();
     drop(sending);
@@ -543,10 +537,8 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
         ana.refused(&format!("rights send {id} --yes")).code,
         "conflict"
     );
-    let (mut page, home) = (
-        Http::entering(ana.does("open")["url"].as_str().unwrap()),
-        format!("/requests/{id}"),
-    );
+    let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
+    let home = format!("/requests/{id}");
     has(
         &page.get("/").body,
         &["Your letter to Perrin may not have been sent"],

@@ -25,10 +25,8 @@ async fn post(
     first: u32,
     acknowledged: mpsc::UnboundedSender<(u32, Value)>,
 ) -> std::io::Result<()> {
-    let (mut caller, url) = (
-        Caller::to(&address).await?,
-        MarketUrl::parse("market.example").unwrap(),
-    );
+    let mut caller = Caller::to(&address).await?;
+    let url = MarketUrl::parse("market.example").unwrap();
     for number in first..first + 1_000 {
         let _ = acknowledged.send((
             number,
@@ -50,10 +48,11 @@ async fn post(
 #[tokio::test]
 async fn a_killed_market_has_all_that_it_acknowledged() {
     let world = World::new(Engine::Redb);
-    let (home, mut all) = (world.nowhere("market"), Vec::new());
+    let home = world.nowhere("market");
+    let mut all = Vec::new();
     for life in 0..3 {
-        let ((mut market, address), (sender, mut acknowledged)) =
-            (serve(&home), mpsc::unbounded_channel());
+        let (mut market, address) = serve(&home);
+        let (sender, mut acknowledged) = mpsc::unbounded_channel();
         for poster in 0..4 {
             tokio::spawn(post(
                 address.clone(),
@@ -70,7 +69,8 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
         }
     }
     let (mut market, address) = serve(&home);
-    let (mut caller, mut missing) = (Caller::to(&address).await.unwrap(), HashSet::new());
+    let mut caller = Caller::to(&address).await.unwrap();
+    let mut missing = HashSet::new();
     for (number, id) in all {
         if caller.read(number, &Value::Null, 0).await.unwrap()["items"][0]["id"] != id {
             missing.insert(id);
@@ -103,7 +103,8 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
 #[test]
 fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
     let world = World::new(Engine::Redb);
-    let (home, other) = (world.nowhere("market"), world.nowhere("other"));
+    let home = world.nowhere("market");
+    let other = world.nowhere("other");
     assert_eq!(home.refused("market ban shop.example").code, "not_found");
     let (_market, address) = serve(&home);
     let serving = |url: &str, listen: &str| format!("market serve --url {url} --listen {listen}");

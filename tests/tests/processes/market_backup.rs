@@ -33,15 +33,11 @@ fn restore(to: &Node, url: &str, words: &str) -> Outcome {
 
 #[test]
 fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
-    let (world, url) = (
-        World::new(Engine::Sled),
-        format!("http://127.0.0.1:{}", free_port()),
-    );
-    let (mut market, mut ana, shop) = (
-        serve(&world, "market", &url),
-        world.person("ana"),
-        world.vendor("shop"),
-    );
+    let world = World::new(Engine::Sled);
+    let url = format!("http://127.0.0.1:{}", free_port());
+    let mut market = serve(&world, "market", &url);
+    let mut ana = world.person("ana");
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
     ana.does(&format!(
         "set {CITY}=Valparaiso contact/me/phone=0639981234"
@@ -106,15 +102,11 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
 
 #[test]
 fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
-    let (world, url) = (
-        World::new(Engine::Sled),
-        format!("http://127.0.0.1:{}", free_port()),
-    );
-    let (mut market, mut ana, shop) = (
-        serve(&world, "hoard", &url),
-        world.person("ana"),
-        world.vendor("shop"),
-    );
+    let world = World::new(Engine::Sled);
+    let url = format!("http://127.0.0.1:{}", free_port());
+    let mut market = serve(&world, "hoard", &url);
+    let mut ana = world.person("ana");
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
     ana.does(&format!("set {CITY}=Lyon"));
     ana.does(&format!("grant shop {CITY} --purpose care --yes"));
@@ -127,7 +119,8 @@ fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
     ana.kill();
     market.kill();
 
-    let (_market, mut again) = (serve(&world, "hoard", &url), world.nowhere("again"));
+    let _market = serve(&world, "hoard", &url);
+    let mut again = world.nowhere("again");
     assert!(restore(&again, &url, &ana.phrase).json().unwrap()["at"].is_string());
     again.start();
     again.does(&format!("set {CITY}=Brest"));

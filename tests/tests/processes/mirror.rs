@@ -94,11 +94,10 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let mut shop = world.vendor("shop");
-    let (ana, ben) = (
-        customer(&world, &shop, "ana"),
-        customer(&world, &shop, "ben"),
-    );
-    let (anas, bens) = (lend(&ana, "city", "Arles"), lend(&ben, "city", "Brest"));
+    let ana = customer(&world, &shop, "ana");
+    let ben = customer(&world, &shop, "ben");
+    let anas = lend(&ana, "city", "Arles");
+    let bens = lend(&ben, "city", "Brest");
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles Brest");
     ana.does("set contact/me/city=Albi");
@@ -163,10 +162,8 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let mut shop = world.vendor("shop");
-    let (ana, ben) = (
-        customer(&world, &shop, "ana"),
-        customer(&world, &shop, "ben"),
-    );
+    let ana = customer(&world, &shop, "ana");
+    let ben = customer(&world, &shop, "ben");
     set(&shop, &database.url(), "").unwrap();
     let anas = lend(&ana, "city", "Arles");
     lend(&ben, "city", "Brest");
@@ -196,7 +193,8 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     );
 
     // An older copy of the home does not know Cleo, and takes over from the node that does.
-    let (backup, mut older) = (world.place().join("backup"), world.nowhere("older"));
+    let backup = world.place().join("backup");
+    let mut older = world.nowhere("older");
     shop.does(&format!("backup {}", backup.display()));
     shop.stop();
     copy_home(&shop.home, &older.home);
@@ -248,10 +246,8 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let shop = world.vendor("shop");
-    let (ana, eve) = (
-        customer(&world, &shop, "ana"),
-        customer(&world, &shop, "eve"),
-    );
+    let ana = customer(&world, &shop, "ana");
+    let eve = customer(&world, &shop, "eve");
     set(&shop, &database.url(), "").unwrap();
     // It does not compress, so it is too long for a B-tree.
     let long: String = (0..4_000_u64)
@@ -354,7 +350,8 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     require_tools(&["openssl"]);
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (mut shop, passphrase) = (world.nowhere("shop"), world.place().join("passphrase"));
+    let mut shop = world.nowhere("shop");
+    let passphrase = world.place().join("passphrase");
     fs::write(&passphrase, "a long enough passphrase").unwrap();
     shop.run_with = vec![
         "--passphrase-file".to_owned(),

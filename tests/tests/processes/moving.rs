@@ -102,12 +102,11 @@ fn files(dir: &Path) -> BTreeMap<String, Vec<u8>> {
 fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, passphrase) = (
-        Company::at(&world, &database.url()),
-        world.place().join("passphrase"),
-    );
+    let company = Company::at(&world, &database.url());
+    let passphrase = world.place().join("passphrase");
     fs::write(&passphrase, "a long passphrase").unwrap();
-    let (mut shop, ana) = (world.nowhere("shop"), world.person("ana"));
+    let mut shop = world.nowhere("shop");
+    let ana = world.person("ana");
     shop.run_with = vec![
         "--passphrase-file".to_owned(),
         passphrase.display().to_string(),
@@ -160,7 +159,8 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     copy_home(&shop.home, &copy.home);
 
     // It is killed while it empties the shard.
-    let (holder, mut moving) = (database.lock("allod_store.sealed"), shop.begins(&line));
+    let holder = database.lock("allod_store.sealed");
+    let mut moving = shop.begins(&line);
     until("the move waits", 60, || {
         database.sql("SELECT count(*) FROM pg_locks WHERE NOT granted") != "0"
     });
@@ -224,7 +224,8 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let company = Company::at(&world, &database.url());
-    let (other, joining) = (world.home("other", "vendor"), world.nowhere("joining"));
+    let other = world.home("other", "vendor");
+    let joining = world.nowhere("joining");
     let all_refuse = |named: &str, exit, words: &str| {
         let dump = || {
             Outcome::of(database.client("pg_dump").arg("--inserts"), b"")
@@ -371,7 +372,8 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
         (3, "4")
     );
 
-    let (ana, backup) = (world.person("ana"), world.place().join("backup"));
+    let ana = world.person("ana");
+    let backup = world.place().join("backup");
     pair(&third, &ana);
     lend(&ana, &third, "city", "Arles");
     assert!(
@@ -402,7 +404,8 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let (mut shop, ana) = (company.first("shop"), world.person("ana"));
+    let mut shop = company.first("shop");
+    let ana = world.person("ana");
     pair(&shop, &ana);
     shop.does(&format!(
         "mirror set --url-file {}",

@@ -54,7 +54,9 @@ fn clock_of(node: &mut Node) -> Clock {
 #[test]
 fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_done() {
     let world = World::new(Engine::Sled);
-    let (mut ana, shop, baker) = (tenant(&world), world.vendor("shop"), world.vendor("baker"));
+    let mut ana = tenant(&world);
+    let shop = world.vendor("shop");
+    let baker = world.vendor("baker");
     let clock = clock_of(&mut ana);
     pair(&ana, &shop);
     pair(&ana, &baker);
@@ -143,7 +145,8 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
 #[test]
 fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (tenant(&world), world.place().display());
+    let ana = tenant(&world);
+    let here = world.place().display();
     let write = || {
         let letter = ana.does(&format!(
             "rights request Perrin rectify address --to {here} --yes"
@@ -204,11 +207,9 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
 #[test]
 fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     let world = World::new(Engine::Sled);
-    let (mut ana, mut back, file) = (
-        tenant(&world),
-        world.nowhere("back"),
-        world.place().join("backup"),
-    );
+    let mut ana = tenant(&world);
+    let mut back = world.nowhere("back");
+    let file = world.place().join("backup");
     let clock = clock_of(&mut ana);
     plan(&ana, 2);
     ana.does(&format!("backup {}", file.display()));

@@ -22,7 +22,8 @@ fn months_ago(months: i32) -> Date {
 
 /// A tenant with a year of payments, the last of them three days ago.
 pub fn household(world: &World) -> Node {
-    let (ana, mut rows) = (tenant(world), "Date;Libellé;Montant\n".to_owned());
+    let ana = tenant(world);
+    let mut rows = "Date;Libellé;Montant\n".to_owned();
     for day in (0..12).map(months_ago) {
         for row in [
             "VIR PERMANENT SCI LES TILLEULS LOYER;-700,00",
@@ -52,7 +53,8 @@ fn page_of(node: &Node) -> Http {
 #[test]
 fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (tenant(&world), world.place().display());
+    let ana = tenant(&world);
+    let here = world.place().display();
     let cancel = |more: &str| {
         format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}")
     };
@@ -111,7 +113,8 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
 #[test]
 fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let world = World::new(Engine::Sled);
-    let (mut ana, here) = (household(&world), world.place().display());
+    let mut ana = household(&world);
+    let here = world.place().display();
     let cancelled = |ana: &Node| {
         let all = ana
             .items("insights renews")
@@ -185,10 +188,8 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
             .message,
         &["your moving date"],
     );
-    let (mut page, form) = (
-        page_of(&ana),
-        "street=8+rue+des+Glycines&postcode=69003&city=Lyon",
-    );
+    let mut page = page_of(&ana);
+    let form = "street=8+rue+des+Glycines&postcode=69003&city=Lyon";
     has(
         &page.submit("/move", "/move", form).body,
         &["Enter your moving date", r#"value="69003""#],
@@ -228,7 +229,8 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
 #[test]
 fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contract() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (tenant(&world), world.place().display());
+    let ana = tenant(&world);
+    let here = world.place().display();
     let companies =
         json!([{ "name": "Sonora", "email": "info@sonora.example", "relevant-countries": ["fr"] }]);
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() });

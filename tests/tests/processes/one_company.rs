@@ -63,7 +63,8 @@ fn awaits_cities(database: &Postgres, wanted: &str) {
 fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_with_it() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, mut shop) = (Company::at(&world, &database.url()), world.vendor("shop"));
+    let company = Company::at(&world, &database.url());
+    let mut shop = world.vendor("shop");
     let old = shop.does("keys add old --scope feed give")["secret"]
         .as_str()
         .unwrap()
@@ -154,8 +155,10 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let (first, mut second) = (company.first("shop"), company.new_shard("second").started());
-    let (ana, ben) = (world.person("ana"), world.person("ben"));
+    let first = company.first("shop");
+    let mut second = company.new_shard("second").started();
+    let ana = world.person("ana");
+    let ben = world.person("ben");
     let _ = (first.meets(&ana), second.meets(&ben));
     let (_, bens) = (lend(&ana, "Arles"), lend(&ben, "Brest"));
     first.does(&format!(

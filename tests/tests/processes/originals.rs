@@ -55,16 +55,12 @@ fn rows_of_files(node: &mut Node) -> [usize; 2] {
 #[test]
 fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_its_record() {
     let world = World::new(Engine::Sled);
-    let (mut ana, mut ben, here, bill) = (
-        world.person("ana"),
-        world.person("ben"),
-        world.place().display(),
-        bill(),
-    );
-    let (document, link) = (
-        record_of(&fingerprint(bill.as_bytes())),
-        format!("/files/{}", fingerprint(bill.as_bytes())),
-    );
+    let mut ana = world.person("ana");
+    let mut ben = world.person("ben");
+    let here = world.place().display();
+    let bill = bill();
+    let document = record_of(&fingerprint(bill.as_bytes()));
+    let link = format!("/files/{}", fingerprint(bill.as_bytes()));
     fs::write(format!("{here}/été;.hta"), &bill).unwrap();
     let import = format!("import '{here}/été;.hta'");
     ana.does(&format!("{import} --dry-run"));
@@ -169,17 +165,16 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
 #[test]
 fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
     let world = World::new(Engine::Sled);
-    let (mut ana, scan) = (world.person("ana"), world.place().join("scan.pdf"));
+    let mut ana = world.person("ana");
+    let scan = world.place().join("scan.pdf");
     fs::write(
         &scan,
         [papers::pdf(&["A scan"]), vec![b' '; 200 * PART_BYTES]].concat(),
     )
     .unwrap();
     let size = |ana: &Node| fs::metadata(ana.home.join("store/db")).unwrap().len();
-    let (before, _import) = (
-        size(&ana),
-        ana.begins(&format!("import {}", scan.display())),
-    );
+    let before = size(&ana);
+    let _import = ana.begins(&format!("import {}", scan.display()));
     until("some parts are written", 120, || {
         size(&ana) > before + 16 * PART_BYTES as u64
     });
@@ -196,15 +191,11 @@ fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
 #[test]
 fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, folder) = (
-        world.person("ana"),
-        world.vendor("shop"),
-        world.place().join("downloads"),
-    );
-    let (bill, manual) = (
-        Invoice::new("Oar", "A-1", "2026-03-05", "9.90").plain_pdf(),
-        papers::pdf(&["A manual"]),
-    );
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
+    let folder = world.place().join("downloads");
+    let bill = Invoice::new("Oar", "A-1", "2026-03-05", "9.90").plain_pdf();
+    let manual = papers::pdf(&["A manual"]);
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("a.pdf"), &manual).unwrap();
     fs::write(folder.join("b.pdf"), &bill).unwrap();

@@ -271,7 +271,8 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
 #[test]
 fn a_gift_is_refused_and_then_removed_on_the_page() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     pair(&alice, &shop);
     shop.does("set invoice/7/total=42 --about alice");
     let given = shop.does("grant alice 'invoice/*/total' --purpose care --mode give --yes");
@@ -304,16 +305,15 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
 #[test]
 fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     pair(&alice, &shop);
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let get = |path: &str| door.get(&door.host, path, &cookie);
     assert!(get("/requests/new").contains("/requests/new?who=shop"));
-    let (form, headers) = (
-        get("/requests/new?who=shop"),
-        format!("{cookie}Origin: http://{}\r\n", door.host),
-    );
+    let form = get("/requests/new?who=shop");
+    let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
     let post = |path: &str, fields| {
         status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields))
     };
@@ -342,7 +342,8 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
 #[test]
 fn what_others_wrote_is_text_wherever_it_stands() {
     let world = World::new(Engine::Sled);
-    let (alice, mut shop) = (world.person("alice"), world.nowhere("shop"));
+    let alice = world.person("alice");
+    let mut shop = world.nowhere("shop");
     shop.name = "<img src=x onerror=alert(1)>&\"".to_owned();
     shop.init(&["--kind", "vendor", "--no-passphrase"]);
     let shop = shop.started();
@@ -390,7 +391,8 @@ fn enter(node: &Node) -> Http {
 fn a_late_refresh_of_a_screen_that_was_left_puts_no_message_on_the_next_one() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let (mut page, pairing) = (enter(&alice), "/connect/v-aaaaaaaaaaaaaaaaaaaaaaaaaa");
+    let mut page = enter(&alice);
+    let pairing = "/connect/v-aaaaaaaaaaaaaaaaaaaaaaaaaa";
     page.headers = "X-By-Itself: 1\r\n".to_owned();
     assert_eq!(page.get(pairing).status, 205);
     page.headers.clear();
@@ -410,7 +412,8 @@ fn another_user_is_refused_even_with_the_link_and_the_cookie() {
     require_tools(&["curl"]);
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let (cookie, door) = (enter(&alice).cookie, Door::of(&alice));
+    let cookie = enter(&alice).cookie;
+    let door = Door::of(&alice);
     let fetch = |user, paths: &[String]| {
         let mut curl = Command::new("curl");
         curl.uid(user)
@@ -503,7 +506,8 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
         alice.environment.push((name.to_owned(), value.to_owned()));
     }
     alice.start();
-    let (mut page, door) = (enter(&alice), Door::of(&alice));
+    let mut page = enter(&alice);
+    let door = Door::of(&alice);
     assert!(page.get("/").head.contains("refresh: 1805; url=/open"));
     minutes(25);
     assert_eq!(page.get("/").status, 200);
@@ -541,7 +545,8 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
 #[test]
 fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut page = enter(&alice);
     let mut shows = |path: &str, text: &str| {
         let body = page.get(path).body;
@@ -600,7 +605,8 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
 #[test]
 fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     pair(&shop, &alice);
     alice.does("set contact/me/name=Ana contact/me/iban=FR76");
     let ask = || {
@@ -611,7 +617,8 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
         });
         id
     };
-    let (door, first) = (Door::of(&alice), ask());
+    let door = Door::of(&alice);
+    let first = ask();
     let page = door.get(&door.host, &format!("/asks/{first}"), &door.enter().0);
     assert!(
         page.contains(r#"value="contact/me/name" checked>"#)

@@ -109,9 +109,8 @@ fn xml_is_exact_and_each_value_of_a_plain_pdf_is_a_guess() {
 
 #[test]
 fn only_the_total_of_one_whole_invoice_counts() {
-    let (cii, total) = (bill().cii(), |bytes: &[u8]| {
-        read(bytes, &["amount", "currency", "guessed"])
-    });
+    let cii = bill().cii();
+    let total = |bytes: &[u8]| read(bytes, &["amount", "currency", "guessed"]);
     let line = "<SpecifiedTradeSettlementMonetarySummation><GrandTotalAmount>1</GrandTotalAmount>\
                 </SpecifiedTradeSettlementMonetarySummation><SpecifiedTradeProduct>";
     let first_version = [
@@ -193,10 +192,8 @@ fn the_node_takes_no_malformed_value_from_a_child() {
 #[test]
 fn hostile_pdfs_are_kept_and_stop_no_other_file() {
     let world = World::new(Engine::Sled);
-    let (ana, folder) = (
-        world.home("ana", "person").started(),
-        world.place().join("papers"),
-    );
+    let ana = world.home("ana", "person").started();
+    let folder = world.place().join("papers");
     let bills = [
         ("exact-bomb.pdf", papers::bomb(&[&bill().cii()])),
         ("z.pdf", bill().plain_pdf()),

@@ -71,7 +71,8 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
                 (near.try_clone().unwrap(), far.try_clone().unwrap()),
                 (far, near),
             ] {
-                let (traffic, mut buffer) = (traffic.clone(), [0; 16_384]);
+                let traffic = traffic.clone();
+                let mut buffer = [0; 16_384];
                 let _ = to.set_nodelay(true);
                 thread::spawn(move || {
                     while let Ok(count @ 1..) = from.read(&mut buffer) {
@@ -88,12 +89,11 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
 
 impl Counter {
     fn new() -> Self {
-        let (world, port, traffic) = (
-            World::new(Engine::Sled),
-            free_port(),
-            Arc::<Mutex<Vec<u8>>>::default(),
-        );
-        let (market_url, mut shop) = (tap(port, traffic.clone()), world.home(SHOP, "vendor"));
+        let world = World::new(Engine::Sled);
+        let port = free_port();
+        let traffic = Arc::<Mutex<Vec<u8>>>::default();
+        let market_url = tap(port, traffic.clone());
+        let mut shop = world.home(SHOP, "vendor");
         let (clock, environment) = Clock::beside(&shop.home);
         let serve = [
             "market",
@@ -118,7 +118,8 @@ impl Counter {
         ];
         shop.start();
         shop.does(&format!("market add {market_url} --yes"));
-        let (code, site) = (code_of(&shop, ""), Site::serve(&app()).unwrap());
+        let code = code_of(&shop, "");
+        let site = Site::serve(&app()).unwrap();
         Self {
             shop,
             code,
@@ -255,7 +256,8 @@ fn take_back(phone: &Browser) {
 
 /// Looks at one screen of each kind that links lead to, and fails on a link that leads nowhere.
 fn look_at_all_screens(phone: &Browser) {
-    let (mut paths, mut next) = (vec!["/".to_owned()], 0);
+    let mut paths = vec!["/".to_owned()];
+    let mut next = 0;
     while let Some(path) = paths.get(next).cloned() {
         next += 1;
         jump(phone, &path);
@@ -393,7 +395,8 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
-    let (phone, picture) = (counter.phone(0), counter.world.place().join("code.png"));
+    let phone = counter.phone(0);
+    let picture = counter.world.place().join("code.png");
     code_of(
         &counter.shop,
         &format!(

@@ -14,14 +14,16 @@ const CITY: &str = "contact/me/city";
 /// A person on a host of her own. She listens on loopback, as every new home does.
 fn person(world: &World, network: &Network, host: usize) -> Node {
     let mut alice = world.home("alice", "person");
-    (alice.listen, alice.inside) = (Vec::new(), network.inside(host));
+    alice.listen = Vec::new();
+    alice.inside = network.inside(host);
     alice
 }
 
 /// A shop that listens at port 4001 of all IPv4 addresses of its host.
 fn vendor(world: &World, network: &Network, host: usize) -> Node {
     let mut shop = world.home("shop", "vendor");
-    (shop.listen, shop.inside) = (both("/ip4/0.0.0.0", 4001), network.inside(host));
+    shop.listen = both("/ip4/0.0.0.0", 4001);
+    shop.inside = network.inside(host);
     shop
 }
 
@@ -62,7 +64,8 @@ fn finding(node: &Node, id: &str) -> Option<Value> {
 #[test]
 fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() {
     let network = Network::new(3);
-    let (router, outer) = (1, network.address(1));
+    let router = 1;
+    let outer = network.address(1);
     network.on(
         2,
         "ip addr flush dev eth0; ip addr add 192.168.50.2/24 dev eth0",
@@ -81,10 +84,8 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
          add rule ip nat after ip daddr 192.168.50.2 snat to 192.168.50.1\n",
     );
     let world = World::new(Engine::Sled);
-    let (alice, mut shop) = (
-        person(&world, &network, 0).started(),
-        vendor(&world, &network, 2),
-    );
+    let alice = person(&world, &network, 0).started();
+    let mut shop = vendor(&world, &network, 2);
     shop.run_with = announcing(&[format!("{outer}:5001")]);
     assert_eq!(Outcome::of(&mut shop.daemon_command(), b"").exit, 2);
     let announced = both(&format!("/ip4/{outer}"), 5001);
@@ -100,7 +101,8 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
 #[test]
 fn a_shop_that_moved_hears_how_many_customers_know_only_the_old_address() {
     let world = World::new(Engine::Sled);
-    let (mut alice, mut shop) = (world.person("alice"), world.vendor("shop"));
+    let mut alice = world.person("alice");
+    let mut shop = world.vendor("shop");
     pair(&shop, &alice);
     alice.stop();
     let old = shop.listen.clone();
@@ -152,10 +154,8 @@ fn a_shop_whose_port_is_taken_neither_takes_nor_proposes_another() {
 fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
-    let (alice, mut shop) = (
-        person(&world, &network, 0).started(),
-        vendor(&world, &network, 1),
-    );
+    let alice = person(&world, &network, 0).started();
+    let mut shop = vendor(&world, &network, 1);
     let settings = shop.home.join("config.toml");
     let here = format!("listen = {}", json!(both("/ip4/127.0.0.1", 4001)));
     let text = fs::read_to_string(&settings).unwrap();
@@ -198,7 +198,8 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
     let name_leads_to =
         |host| fs::write(&hosts, format!("{} shop.example\n", network.address(host))).unwrap();
     name_leads_to(1);
-    let (mut alice, mut shop) = (person(&world, &network, 0), vendor(&world, &network, 1));
+    let mut alice = person(&world, &network, 0);
+    let mut shop = vendor(&world, &network, 1);
     let own_hosts = [
         "unshare",
         "--mount",
@@ -238,10 +239,8 @@ fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
         "ip addr add 2001:db8::b/64 dev eth0 nodad; ip route add default dev eth0",
     );
     let world = World::new(Engine::Sled);
-    let (alice, mut shop) = (
-        person(&world, &network, 0).started(),
-        vendor(&world, &network, 1),
-    );
+    let alice = person(&world, &network, 0).started();
+    let mut shop = vendor(&world, &network, 1);
     shop.listen.extend(both("/ip6/::", 4001));
     shop.start();
     until("it listens in both families", 20, || {
@@ -298,7 +297,8 @@ fn a_revocation_waits_through(outage: &str, end: &str) {
     let network = Network::new(2);
     let net = network.address(0).rsplit_once('.').unwrap().0.to_owned();
     let world = World::new(Engine::Sled);
-    let (mut alice, mut shop) = (person(&world, &network, 0), vendor(&world, &network, 1));
+    let mut alice = person(&world, &network, 0);
+    let mut shop = vendor(&world, &network, 1);
     // A dead TCP connection stays for a minute, where QUIC's ends by itself.
     shop.listen.retain(|address| address.contains("/tcp/"));
     alice

@@ -199,7 +199,8 @@ with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
         all.writestr(f'{day}.csv', 'Date;Label;Amount\\n' + rows)";
     allod_harness::require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
-    let (ana, packed) = (collecting(&world), world.place().join("packed"));
+    let ana = collecting(&world);
+    let packed = world.place().join("packed");
     assert!(
         std::process::Command::new("python3")
             .args(["-c", PACK])
@@ -222,7 +223,8 @@ with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
 #[test]
 fn a_file_that_is_given_up_is_named_on_each_way_in() {
     let world = World::new(Engine::Sled);
-    let (ana, cards) = (world.person("ana"), swelling_cards(3));
+    let ana = world.person("ana");
+    let cards = swelling_cards(3);
     let file = put(&world, "swell.vcf", &cards);
     for (lang, expected) in [
         ("en", "Allod stopped reading swell.vcf because it would"),
@@ -341,7 +343,8 @@ fn a_reader_dies_with_its_node_and_the_file_then_waits_for_the_person() {
 #[test]
 fn files_are_read_after_an_update_replaced_the_program() {
     let world = World::new(Engine::Sled);
-    let (mut ana, program) = (world.home("ana", "person"), world.place().join("allod"));
+    let mut ana = world.home("ana", "person");
+    let program = world.place().join("allod");
     let copied = format!("cp \"$0\" {0}; exec {0} \"$@\"", program.display());
     ana.inside = vec!["sh".to_owned(), "-c".to_owned(), copied];
     ana.start();

@@ -91,7 +91,8 @@ fn holds(company: &Value) -> Value {
 #[test]
 fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     let bank = ana.does(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Salle Ourcq"]);
     assert_eq!(
@@ -372,10 +373,8 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
     let world = World::new(Engine::Sled);
     let mut ana = world.person("ana");
     let (begun, rest) = BANK.split_at(BANK.len() - "35,50\n".len());
-    let (cut, inbox) = (
-        put(&world, "in/cut.csv", begun),
-        put(&world, "in/INBOX", &inbox()),
-    );
+    let cut = put(&world, "in/cut.csv", begun);
+    let inbox = put(&world, "in/INBOX", &inbox());
     put(
         &world,
         "in/bank.csv.crdownload",
@@ -428,7 +427,8 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
 #[test]
 fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     let card = |title: &str| {
         format!("BEGIN:VCARD\nVERSION:4.0\nUID:1\nFN:Ben\nTITLE:{title}\nEND:VCARD\n")
     };

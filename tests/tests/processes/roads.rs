@@ -112,7 +112,8 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     };
     let alice = started("alice", "person", 0);
     let carrier = started("carrier", "vendor", 1);
-    let (mut shop, mut lonely) = (started("shop", "vendor", 2), started("lonely", "vendor", 3));
+    let mut shop = started("shop", "vendor", 2);
+    let mut lonely = started("lonely", "vendor", 3);
     alice.does("set contact/me/city=Paris");
     let names = [
         pair(&alice, &shop),
@@ -216,7 +217,8 @@ fn both_transports_carry_all_of_it() {
             node.listen.retain(|address| address.contains(keep));
             node.started()
         };
-        let (alice, shop) = (node("alice", "person"), node("shop", "vendor"));
+        let alice = node("alice", "person");
+        let shop = node("shop", "vendor");
         alice.does("set contact/me/city=Paris");
         let names = pair(&alice, &shop);
         let grant =
@@ -255,15 +257,14 @@ fn a_person_is_called_by_others_once_she_says_so() {
     let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize, listen: Vec<String>| {
         let mut node = world.home(name, kind);
-        (node.listen, node.inside) = (listen, network.inside(host));
+        node.listen = listen;
+        node.inside = network.inside(host);
         node.started()
     };
     let alice = started("alice", "person", 0, Vec::new());
     let at = |host: usize| format!("/ip4/{}/udp/4001/quic-v1", network.address(host));
-    let (shop, bank) = (
-        started("shop", "vendor", 1, vec![at(1)]),
-        started("bank", "vendor", 2, vec![at(2)]),
-    );
+    let shop = started("shop", "vendor", 1, vec![at(1)]);
+    let bank = started("bank", "vendor", 2, vec![at(2)]);
     assert_eq!(alice.does("status")["reachable"], false);
     // She still dials them, and announces no address that they cannot use.
     let names = pair(&shop, &alice);

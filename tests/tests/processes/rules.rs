@@ -26,7 +26,8 @@ fn in_order(text: &str, parts: &[&str]) {
 #[test]
 fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     pair(&shop, &ana);
     ana.does(
         "set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org",
@@ -39,13 +40,11 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     until("both arrive", 60, || ana.items("asks --in").len() == 2);
     let said = ana.types("rules add refuse --purpose marketing").said();
     assert_eq!(said.matches("allod decline").count(), 1, "{said}");
-    let (mut hers, waiting) = (
-        page(&ana),
-        ana.items("rules")[0]["waiting"][0]["ask"]
-            .as_str()
-            .unwrap()
-            .to_owned(),
-    );
+    let mut hers = page(&ana);
+    let waiting = ana.items("rules")[0]["waiting"][0]["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     assert!(waiting.starts_with(&ad));
     hers.submit("/rules", &format!("/asks/{waiting}/why"), "");
     assert!(!hers.get("/rules").body.contains("still waiting"));
@@ -74,7 +73,8 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
 #[test]
 fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     lent(&ana, &shop);
     let mut page = page(&ana);
     page.submit("/rules", "/rules", "again=shop");
@@ -180,7 +180,8 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
 fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
-    let (mut ana, mut shop) = (world.home("ana", "person"), world.home("shop", "vendor"));
+    let mut ana = world.home("ana", "person");
+    let mut shop = world.home("shop", "vendor");
     let start = |node: &mut Node, day: &str| {
         let clock = [
             ("LD_PRELOAD", allod_tests::real::clock::library().unwrap()),

@@ -44,11 +44,9 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         let mut values = String::new();
         for place in 0..10 {
             let number = chunk * 10 + place;
-            let (value, field, id) = (
-                format!("canary-value-{number:03}x"),
-                format!("canaryfield{number:03}x"),
-                format!("canary-id-{number:03}x"),
-            );
+            let value = format!("canary-value-{number:03}x");
+            let field = format!("canaryfield{number:03}x");
+            let id = format!("canary-id-{number:03}x");
             paths.push(format!("thing/{id}/{field}"));
             values.push_str(&value);
             values.push('\n');
@@ -154,7 +152,8 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
 
 fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
     let world = World::new(engine);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let names = pair(&alice, &shop);
     alice
         .types_with("set contact/me/city", "canary-removed-city\n")

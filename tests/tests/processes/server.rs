@@ -116,8 +116,10 @@ fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
 fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_changes_nothing() {
     require_tools(&["openssl", "curl"]);
     let world = World::new(Engine::Sled);
-    let (mut shop, folder) = (world.home("shop", "vendor"), world.place());
-    let (gateway, staff) = (folder.join("gateway.pem"), shop.home.join("staff.pem"));
+    let mut shop = world.home("shop", "vendor");
+    let folder = world.place();
+    let gateway = folder.join("gateway.pem");
+    let staff = shop.home.join("staff.pem");
     make(folder, "old");
     join(folder, &["old.crt", "old.key"], &gateway);
     let file = gateway.display().to_string();
@@ -151,7 +153,8 @@ fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_ch
 #[test]
 fn a_market_answers_probes_speaks_tls_and_renews_its_certificate() {
     let world = World::new(Engine::Sled);
-    let (home, folder) = (world.nowhere("market"), world.place());
+    let home = world.nowhere("market");
+    let folder = world.place();
     let serve = "market serve --json --url market.example --listen 127.0.0.1:0";
     let mut market = home.begins(serve);
     let address = market.next_json()["listen"].as_str().unwrap().to_owned();

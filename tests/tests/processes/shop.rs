@@ -13,7 +13,8 @@ use super::answering::asks;
 /// A person who connects without getting a name or an account from the shop, and lends her address
 /// for deliveries.
 pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2]) -> Node {
-    let (person, mut waiting) = (world.person(name), shop.begins("invite --yes --json"));
+    let person = world.person(name);
+    let mut waiting = shop.begins("invite --yes --json");
     person.does(&format!(
         "accept {} --name shop --yes",
         waiting.next_json()["invitation"].as_str().unwrap()
@@ -140,7 +141,8 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     ] {
         assert_eq!(names(&shop, hidden), [""; 0], "{hidden}");
     }
-    let (mut tab, screen) = (page(&shop), "/customers?q=orleans&purpose=DeliveryOfGoods");
+    let mut tab = page(&shop);
+    let screen = "/customers?q=orleans&purpose=DeliveryOfGoods";
     let shown = tab.get(screen).body;
     assert!(shown.contains("1 rue Haute, Orléans"), "{shown}");
     assert!(

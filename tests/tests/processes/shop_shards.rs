@@ -9,7 +9,8 @@ use super::{answering::asks, shop::customer};
 /// A company of two shards, with Ana on the first, and Ben and Cleo on the second. All lend an
 /// address.
 pub fn two_shards(world: &World, company: &Company) -> ([Member; 2], [Node; 3]) {
-    let (shop, second) = (company.first("shop"), company.new_shard("second").started());
+    let shop = company.first("shop");
+    let second = company.new_shard("second").started();
     for node in [&shop, &second] {
         until("each shard reaches the other", 60, || {
             let knows = node.types("peers").stderr.contains("only covers shard");
@@ -36,7 +37,8 @@ fn names(listing: &Value) -> Vec<&str> {
 
 /// The pages of a listing, one item at a time.
 fn one_by_one(node: &Node, command: &str) -> Value {
-    let (mut page, mut items) = (node.does(&format!("{command} --limit 1")), Vec::new());
+    let mut page = node.does(&format!("{command} --limit 1"));
+    let mut items = Vec::new();
     loop {
         items.extend(page["items"].as_array().unwrap().clone());
         let Some(next) = page["next"].as_str() else {
@@ -61,10 +63,8 @@ fn one_shards_commands_reach_all_customers_or_say_whom_they_leave_out() {
     for (node, name) in [(&*second, "Yan"), (&*shop, "Zoe"), (&*second, "Xia")] {
         node.does(&format!("set contact/{name}/name={name}"));
     }
-    let (all, expected) = (
-        one_by_one(&shop, "customers"),
-        ["Cleo", "Ana", "Ben", "Zoe", "Xia", "Yan"],
-    );
+    let all = one_by_one(&shop, "customers");
+    let expected = ["Cleo", "Ana", "Ben", "Zoe", "Xia", "Yan"];
     assert_eq!(
         [names(&all), names(&second.does("customers"))],
         [expected; 2]

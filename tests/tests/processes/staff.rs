@@ -65,7 +65,8 @@ impl Tablet {
 
     fn send(&mut self, method: &str, path: &str, form: &str) -> Response {
         let mut http = Http::to(&self.host).unwrap();
-        (http.cookie, http.headers) = (self.cookie.clone(), self.headers.clone());
+        http.cookie = self.cookie.clone();
+        http.headers = self.headers.clone();
         let path = if method == "GET" {
             path.to_owned()
         } else {
@@ -94,7 +95,8 @@ impl Tablet {
 
     /// The tablet of a new employee, who has signed in.
     fn hired(&self, shop: &Node, name: &str, role: &str) -> Self {
-        let (mut tablet, password) = (self.clone(), hire(shop, name, role));
+        let mut tablet = self.clone();
+        let password = hire(shop, name, role);
         assert_eq!(
             (tablet.signs_in(name, &password), tablet.get("/").status),
             (303, 200)
@@ -139,7 +141,8 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
         ana.refused("staff open --address 127.0.0.1:0").code,
         "usage"
     );
-    let (id, (stranger, secret)) = (id_of(&shop, "Ana"), Tablet::at(&shop));
+    let id = id_of(&shop, "Ana");
+    let (stranger, secret) = Tablet::at(&shop);
     let [mut owner, mut serving, mut looking, former] = [
         ("Olga", "owner"),
         ("Sam", "serve"),
@@ -711,15 +714,14 @@ fn behind_nginx_a_guesser_locks_nobody_out_and_news_come_at_once() {
 #[test]
 fn no_login_unlocks_the_vault_guessing_is_slowed_and_a_restore_revives_nobody() {
     let world = World::new(Engine::Sled);
-    let (mut shop, file) = (
-        world.nowhere("shop"),
-        world.place().join("passphrase").display().to_string(),
-    );
+    let mut shop = world.nowhere("shop");
+    let file = world.place().join("passphrase").display().to_string();
     fs::write(&file, "a long enough passphrase").unwrap();
     shop.init(&["--kind", "vendor", "--passphrase-file", &file]);
     shop.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
     shop.start();
-    let ((mut stranger, _), password) = (Tablet::at(&shop), hire(&shop, "Olga", "owner"));
+    let (mut stranger, _) = Tablet::at(&shop);
+    let password = hire(&shop, "Olga", "owner");
     let guesses = Vec::from_iter((0..6).map(|_| stranger.signs_in("Sam", "guess")));
     assert_eq!(
         (guesses, stranger.signs_in("Olga", "guess")),
@@ -774,10 +776,12 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let mut shop = world.home("shop", "vendor");
-    (shop.inside, shop.listen) = (network.inside(0), vec!["/ip4/127.0.0.1/tcp/0".to_owned()]);
+    shop.inside = network.inside(0);
+    shop.listen = vec!["/ip4/127.0.0.1/tcp/0".to_owned()];
     shop.start();
     let curl = |host: usize, arguments: &[&str]| {
-        let (inside, jar) = (network.inside(host), format!("jar{host}"));
+        let inside = network.inside(host);
+        let jar = format!("jar{host}");
         let mut curl = Command::new(&inside[0]);
         curl.args(&inside[1..]).args([
             "curl",
@@ -805,10 +809,8 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
             .to_owned()
     };
     let link = text(&shop.does("open --print")["url"]);
-    let (own, token) = (
-        link.split("/in/").next().unwrap(),
-        between(&curl(0, &[&link]), "token=", '"'),
-    );
+    let own = link.split("/in/").next().unwrap();
+    let token = between(&curl(0, &[&link]), "token=", '"');
     let presses =
         |path: &str, form: &str| curl(0, &[&format!("{own}{path}?token={token}"), "-d", form]);
     let url = format!("https://{}:8443", network.address(0));
@@ -839,7 +841,8 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     let world = World::new(Engine::Sled);
     let ([shop, second], [_ana, ben, _cleo]) =
         two_shards(&world, &Company::at(&world, &postgres.url()));
-    let (his, (stranger, _)) = (id_of(&second, "Ben"), Tablet::at(&shop));
+    let his = id_of(&second, "Ben");
+    let (stranger, _) = Tablet::at(&shop);
     let [mut sam, mut olga] =
         [("Sam", "serve"), ("Olga", "owner")].map(|(name, role)| stranger.hired(&shop, name, role));
     assert_eq!(sam.get(&format!("/shard/1/customers/{his}")).status, 200);
@@ -885,11 +888,9 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         "Olga exported -",
     ];
     assert_eq!(audit(&shop, "--by Olga"), hers);
-    let (all, mut page, mut paged) = (
-        shop.items("audit"),
-        shop.does("audit --limit 3"),
-        Vec::new(),
-    );
+    let all = shop.items("audit");
+    let mut page = shop.does("audit --limit 3");
+    let mut paged = Vec::new();
     loop {
         paged.extend(page["items"].as_array().unwrap().clone());
         let Some(next) = page["next"].as_str() else {
@@ -901,10 +902,8 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
         paged == all && all.is_sorted_by(|one, next| text(&one["from"]) >= text(&next["from"])),
         "{paged:?}"
     );
-    let (all, screen) = (
-        json!(all).to_string(),
-        olga.get(&format!("/audit?customer={his}")).body,
-    );
+    let all = json!(all).to_string();
+    let screen = olga.get(&format!("/audit?customer={his}")).body;
     assert!(
         all.contains("contact/me/street") && !all.contains("Tanneurs") && !all.contains("Lyon"),
         "{all}"

@@ -22,11 +22,9 @@ fn invitation(node: &Node, options: &str) -> (Running, String) {
 #[test]
 fn each_wrong_invitation_has_its_own_refusal() {
     let world = World::new(Engine::Sled);
-    let (alice, shop, bank) = (
-        world.person("alice"),
-        world.vendor("shop"),
-        world.vendor("bank"),
-    );
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
+    let bank = world.vendor("bank");
     let refusal = |node: &Node, text: &str| {
         let refused = node.refused(&format!("accept '{text}' --yes"));
         (refused.exit, refused.code, refused.message)
@@ -88,11 +86,10 @@ fn each_wrong_invitation_has_its_own_refusal() {
 #[test]
 fn pairing_by_a_picture_that_was_written_and_read_back() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let (png, svg) = (
-        world.place().join("code.png"),
-        world.place().join("code.svg"),
-    );
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
+    let png = world.place().join("code.png");
+    let svg = world.place().join("code.svg");
     let options = format!("--png {} --svg {}", png.display(), svg.display());
     let (mut waiting, text) = invitation(&alice, &options);
     for file in [&png, &svg] {
@@ -131,7 +128,8 @@ fn pairing_by_a_picture_that_was_written_and_read_back() {
 fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let (mut first, mut second) = (world.nowhere("shop-one"), world.nowhere("shop-two"));
+    let mut first = world.nowhere("shop-one");
+    let mut second = world.nowhere("shop-two");
     for shop in [&mut first, &mut second] {
         shop.name = "Corner Shop".to_owned();
         shop.init(&["--kind", "vendor", "--no-passphrase"]);
@@ -178,7 +176,8 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
 #[test]
 fn two_people_compare_the_words_at_their_terminals() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut inviting = at_terminal(&alice, "invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
@@ -190,7 +189,8 @@ fn two_people_compare_the_words_at_their_terminals() {
     let mut accepting = at_terminal(&shop, "accept");
     accepting.prompt("Invitation");
     accepting.type_in(&format!("{text}\n"));
-    let (theirs, ours) = (accepting.line_with("1 "), inviting.line_with("  1 "));
+    let theirs = accepting.line_with("1 ");
+    let ours = inviting.line_with("  1 ");
     assert_eq!(theirs.trim(), ours.trim());
     inviting.prompt("[y/N]");
     inviting.type_in("perhaps\n");
@@ -215,7 +215,8 @@ fn two_people_compare_the_words_at_their_terminals() {
 #[test]
 fn one_who_says_that_the_words_differ_ends_it_for_both() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut inviting = at_terminal(&alice, "invite");
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
@@ -236,7 +237,8 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
 #[test]
 fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (mut waiting, text) = invitation(&alice, "");
     let mut accepting = at_terminal(&shop, &format!("accept {text}"));
     accepting.prompt("[y/N]");
@@ -253,7 +255,8 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
 #[test]
 fn an_invitation_is_read_from_stdin() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (mut waiting, text) = invitation(&alice, "");
     shop.types_with("accept - --yes", &format!("{text}\n"))
         .good();
@@ -266,7 +269,8 @@ fn an_invitation_is_read_from_stdin() {
 #[test]
 fn an_open_invitation_is_listed_and_cancelled() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     assert_eq!(
         alice.refused("invite --yes --expires 2h").attempt,
         "--expires 10m"
@@ -291,7 +295,8 @@ fn an_open_invitation_is_listed_and_cancelled() {
 
 fn a_pairing_survives_a_restart_of_both(engine: Engine) {
     let world = World::new(engine);
-    let (mut alice, mut shop) = (world.person("alice"), world.vendor("shop"));
+    let mut alice = world.person("alice");
+    let mut shop = world.vendor("shop");
     let names = pair(&alice, &shop);
     alice.kill();
     shop.kill();

@@ -42,7 +42,8 @@ fn talk(node: &Node, line: &str, answers: &[(&str, &str)]) -> i32 {
 #[test]
 fn without_a_terminal_the_error_has_the_rows_and_a_map_that_is_then_remembered() {
     let world = World::new(Engine::Sled);
-    let (ana, card) = (world.person("ana"), put(&world, "card.csv", CARD));
+    let ana = world.person("ana");
+    let card = put(&world, "card.csv", CARD);
     let told = ana.types(&format!("import {card} --yes"));
     assert_eq!(told.exit, 2, "{told}");
     assert!(
@@ -80,8 +81,10 @@ fn without_a_terminal_the_error_has_the_rows_and_a_map_that_is_then_remembered()
 #[test]
 fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
     let world = World::new(Engine::Sled);
-    let (ana, card) = (world.person("ana"), put(&world, "card.csv", CARD));
-    let (signs, line) = ("Which amounts did you pay?", format!("import {card}"));
+    let ana = world.person("ana");
+    let card = put(&world, "card.csv", CARD);
+    let signs = "Which amounts did you pay?";
+    let line = format!("import {card}");
     let exit = talk(&ana, &line, &[(signs, "1"), ("you received 12.40", "")]);
     assert_eq!(
         (exit, amounts(&ana).as_str()),

@@ -6,7 +6,8 @@ use allod_harness::{Engine, Node, Outcome, World, http::Http, pair, require_tool
 use serde_json::Value;
 
 fn paired(world: &World) -> (Node, Node) {
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     pair(&shop, &alice);
     alice.does("set contact/me/name=Ana contact/me/city=Lyon");
     shop.does("terms new ours SD-BASE-DP ads 'no-sharing=Passed on to <Colis>. | Vendu à tous.'");
@@ -115,7 +116,8 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     assert!(page.get("/terms").body.contains("send me ads"));
     let ask = text(&shop.does("ask alice contact/me/city --purpose delivery --terms ours")["ask"]);
     until("the ask arrives", 60, || !alice.items("asks").is_empty());
-    let (asked, terms) = (format!("/asks/{ask}"), format!("/terms/{ask}"));
+    let asked = format!("/asks/{ask}");
+    let terms = format!("/terms/{ask}");
     assert_eq!(page.get(&asked).status, 303);
     let shown = page.get(&terms).body;
     assert!(

@@ -105,10 +105,8 @@ fn import_bill(
     due: Date,
     account: &str,
 ) -> String {
-    let (file, written) = (
-        world.place().join("bill.pdf"),
-        due.saturating_sub(Span::new().days(20)),
-    );
+    let file = world.place().join("bill.pdf");
+    let written = due.saturating_sub(Span::new().days(20));
     fs::write(
         &file,
         invoice(seller, total, total, [written, due], account).factur_x(),
@@ -203,7 +201,8 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
 #[test]
 fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("shop"));
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
     let real = ["10.00", "20.00", "30.00", "40.00"]
         .map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
     ana.does(&format!("documents confirm {} --yes", real[0]));
@@ -261,11 +260,9 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
 #[test]
 fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, chemist) = (
-        world.person("ana"),
-        world.vendor("shop"),
-        world.vendor("chemist"),
-    );
+    let ana = world.person("ana");
+    let shop = world.vendor("shop");
+    let chemist = world.vendor("chemist");
     ana.does("set contact/me/name=Ana");
     for company in [&shop, &chemist] {
         pair(company, &ana);

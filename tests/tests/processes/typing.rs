@@ -9,7 +9,8 @@ const MINE: &str = "/data/contact/me";
 #[test]
 fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let mut page = enter(&alice);
     let refused = page
         .submit("/first/details", "/me", "country=France&birthday=17/03/84")

@@ -127,7 +127,8 @@ fn ask(shop: &Node, whom: &str) -> String {
 #[test]
 fn words_and_invitations_that_nobody_saw_are_failures() {
     let world = World::new(Engine::Sled);
-    let (ben, alice) = (world.nowhere("ben"), world.person("alice"));
+    let ben = world.nowhere("ben");
+    let alice = world.person("alice");
     for (node, line) in [
         (&ben, "init --name ben --no-passphrase"),
         (&alice, "invite --yes"),
@@ -157,7 +158,8 @@ fn words_and_invitations_that_nobody_saw_are_failures() {
 #[test]
 fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
     let world = World::new(Engine::Sled);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let invited = || {
         let mut inviting = shop.begins("invite --yes --json");
         let invitation = inviting.next_json()["invitation"]

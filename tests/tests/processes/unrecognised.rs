@@ -14,15 +14,11 @@ const TITLE: &str = "shop may have lost its connection with you";
 #[test]
 fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana) = (
-        world.vendor("shop"),
-        world.home("ana", "person").only_dialling().started(),
-    );
+    let mut shop = world.vendor("shop");
+    let ana = world.home("ana", "person").only_dialling().started();
     let code = shop.does("code add");
-    let (accept, file) = (
-        format!("accept {} --yes", code["code"].as_str().unwrap()),
-        world.place().join("backup"),
-    );
+    let accept = format!("accept {} --yes", code["code"].as_str().unwrap());
+    let file = world.place().join("backup");
     shop.does(&format!("backup {}", file.display()));
     ana.does(&accept);
     ana.does("set contact/me/city=Lyon contact/me/phone=1");

@@ -18,7 +18,8 @@ fn days_ahead(days: i64) -> Timestamp {
 
 /// A newsletter as a provider keeps it. Its signature covers the headers in `signed`.
 fn newsletter(name: &str, url: &str, signed: &str, day: i64) -> String {
-    let (domain, date) = (format!("{}.example", name.to_lowercase()), days_ahead(day));
+    let domain = format!("{}.example", name.to_lowercase());
+    let date = days_ahead(day);
     let date = DateTimePrinter::new().timestamp_to_string(&date).unwrap();
     format!(
         "From x Mon Jan  1 00:00:00 2024\n\
@@ -94,7 +95,8 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
 
     // The page is reached from outside that network, five days later.
     ana.stop();
-    (ana.inside, ana.environment) = (Vec::new(), clock_at(&days_ahead(5).to_string()[..10]));
+    ana.inside = Vec::new();
+    ana.environment = clock_at(&days_ahead(5).to_string()[..10]);
     ana.start();
     let mut page = enter(&ana);
     bring(&world, &ana, &[belvoir(1)]);

@@ -30,7 +30,8 @@ const TAKEN_FROM: [&str; 3] = ["libc6", "libgcc-s1", "ca-certificates"];
 /// If this is not Debian or one of its family, or if a tool fails.
 pub fn make(program: &Path, folder: &Path) -> Done<PathBuf> {
     shell::empty_folder(folder)?;
-    let (work, version) = (folder.join("work"), version_of(program)?);
+    let work = folder.join("work");
+    let version = version_of(program)?;
     fill(program, &work.join("tree"))?;
     // With fixed times and order, the same files give the same image.
     let tar = |line: &str| {

@@ -36,7 +36,8 @@ fn check_width() -> Done {
             .extension()
             .is_some_and(|extension| ["rs", "js", "css"].iter().any(|ours| extension == *ours))
         {
-            let (name, text) = (file.strip_prefix(root())?, fs::read_to_string(&file)?);
+            let name = file.strip_prefix(root())?;
+            let text = fs::read_to_string(&file)?;
             found.extend(
                 wide_lines(name, &text)
                     .iter()
@@ -91,14 +92,17 @@ fn wide_lines(file: &Path, text: &str) -> Vec<usize> {
 
 /// Where the contents of Rust's string literals stand in this text.
 fn string_literals(text: &str) -> Vec<Range<usize>> {
-    let (bytes, mut at, mut found) = (text.as_bytes(), 0, Vec::new());
+    let bytes = text.as_bytes();
+    let mut at = 0;
+    let mut found = Vec::new();
     while at < bytes.len() {
         at += match bytes[at..] {
             [b'/', b'/', ..] => text[at..].find('\n').unwrap_or(text.len()),
             [b'\'', b'"', b'\'', ..] | [b'\'', b'\\', _, ..] => 3,
             [b'"', ..] => {
                 let before = text[..at].trim_end_matches('#');
-                let (close, mut end) = (format!("\"{}", &text[before.len()..at]), at + 1);
+                let close = format!("\"{}", &text[before.len()..at]);
+                let mut end = at + 1;
                 while end < bytes.len() && !bytes[end..].starts_with(close.as_bytes()) {
                     end += if bytes[end] == b'\\' && !before.ends_with('r') {
                         2
@@ -121,7 +125,8 @@ mod tests {
 
     #[test]
     fn only_urls_and_long_strings_in_tests_may_stick_out() {
-        let (fits, long) = ("é".repeat(COLUMNS_MAX), "x".repeat(COLUMNS_MAX));
+        let fits = "é".repeat(COLUMNS_MAX);
+        let long = "x".repeat(COLUMNS_MAX);
         let lines = [
             fits,
             format!("// see https://example.org/{long}"),

@@ -124,10 +124,8 @@ fn kept() -> Done<PathBuf> {
     let named = fs::read_to_string(root().join("tests/older"))?;
     let commit = named.trim();
     let folder = shell::target().join("older");
-    let (kept, source) = (
-        folder.join(format!("allod-{commit}")),
-        folder.join("source"),
-    );
+    let kept = folder.join(format!("allod-{commit}"));
+    let source = folder.join("source");
     if !kept.exists() {
         shell::empty_folder(&source)?;
         shell::run(

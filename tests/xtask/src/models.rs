@@ -26,10 +26,8 @@ pub fn run() -> Done {
         );
     }
     shell::run(&mut command(&prover, "--version"))?;
-    let (files, scratch) = (
-        shell::files(Path::new("docs/models"))?,
-        shell::target().join("models"),
-    );
+    let files = shell::files(Path::new("docs/models"))?;
+    let scratch = shell::target().join("models");
     shell::empty_folder(&scratch)?;
     let ending_in = |ending: &'static str| {
         files
@@ -49,10 +47,8 @@ pub fn run() -> Done {
         let row = |name: &str, file: &Path, expected: &str| -> Done<bool> {
             let began = Instant::now();
             let found = verify(&prover, file, sessions, &scratch.join("output"))?;
-            let (seconds, state) = (
-                began.elapsed().as_secs_f64(),
-                if found == expected { "" } else { "  DIFFERS" },
-            );
+            let seconds = began.elapsed().as_secs_f64();
+            let state = if found == expected { "" } else { "  DIFFERS" };
             println!(
                 "{name:<38} {sessions:>8}  {expected:<12} {found:<12.12} {seconds:>6.1} s{state}"
             );
@@ -80,7 +76,8 @@ pub fn run() -> Done {
 
 /// The last line that the prover prints about a model, which is its result code.
 fn verify(prover: &OsStr, model: &Path, sessions: &str, output: &Path) -> Done<String> {
-    let (began, printed) = (Instant::now(), File::create(output)?);
+    let began = Instant::now();
+    let printed = File::create(output)?;
     let mut verify = command(prover, "verify");
     verify
         .arg(model)

@@ -136,7 +136,8 @@ impl Out {
 
     /// Makes a `.tar.gz`, and a `.deb` if the tool for it is there. Returns that one's path.
     pub fn for_linux(&self, program: &Path, machine: &Machine) -> Done<Option<PathBuf>> {
-        let (tree, usr) = (self.folder.join("tree"), self.folder.join("tree/usr"));
+        let tree = self.folder.join("tree");
+        let usr = self.folder.join("tree/usr");
         install(program, usr.join("bin/allod"))?;
         shell::run(command(machine.strip, "").arg(usr.join("bin/allod")))?;
         install_manual(&self.own, &usr)?;
@@ -166,10 +167,8 @@ impl Out {
 
     /// Makes the installer of the two programs in this folder, and returns its path.
     pub fn for_windows(&self, programs: &Path) -> Done<PathBuf> {
-        let (tree, installer) = (
-            self.folder.join("tree"),
-            self.folder.join(format!("allod-{}-x64.msi", self.version)),
-        );
+        let tree = self.folder.join("tree");
+        let installer = self.folder.join(format!("allod-{}-x64.msi", self.version));
         for program in ["allod.exe", "allodw.exe"] {
             install(programs.join(program), tree.join(program))?;
             shell::run(command("x86_64-w64-mingw32-strip", "").arg(tree.join(program)))?;
@@ -258,7 +257,8 @@ pub(crate) fn install_licences(usr: &Path) -> Done {
     LICENCES
         .iter()
         .try_for_each(|(from, to)| install(from, usr.join(to)))?;
-    let (Licences { libdbus, font }, documents) = (licences()?, usr.join("share/doc/allod"));
+    let Licences { libdbus, font } = licences()?;
+    let documents = usr.join("share/doc/allod");
     install(libdbus, documents.join("LICENSE-libdbus"))?;
     install(font, documents.join("LICENSE-DejaVu"))
 }

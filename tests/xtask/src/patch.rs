@@ -273,10 +273,8 @@ mod tests {
         let read = |file: &PathBuf| fs::read_to_string(file).expect("it is text");
         let has_test = |bug: &Planted| {
             let words = Vec::from_iter(bug.program.split(' '));
-            let (package, test) = (
-                format!("name = \"{}\"", words[1]),
-                format!("fn {}", bug.test),
-            );
+            let package = format!("name = \"{}\"", words[1]);
+            let test = format!("fn {}", bug.test);
             let manifest = files
                 .iter()
                 .find(|file| file.ends_with("Cargo.toml") && read(file).contains(&package));

@@ -17,7 +17,8 @@ const TESTS: [&str; 5] = [
 ];
 
 pub fn renew() -> Done {
-    let (docs, app) = (shell::root().join("docs"), web::build(Build::Quick)?);
+    let docs = shell::root().join("docs");
+    let app = web::build(Build::Quick)?;
     shell::run(&mut cargo(
         "build --workspace --bin allod --test processes --test documents",
     ))?;

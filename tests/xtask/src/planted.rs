@@ -60,7 +60,9 @@ pub fn run(words: &[&str]) -> Done {
     if bugs.is_empty() {
         return Err("No planted bug has such a name.\ntry: ls tests/planted".into());
     }
-    let (began, scratch, sources) = (Instant::now(), Scratch::prepare()?, Sources::of(root())?);
+    let began = Instant::now();
+    let scratch = Scratch::prepare()?;
+    let sources = Sources::of(root())?;
     let mut changes = Vec::new();
     for bug in &bugs {
         changes.push((bug, bug.put_into(&sources)?));
@@ -151,7 +153,8 @@ impl Scratch {
     /// Resets one file to the project's version. An unchanged file is not touched, so that it is
     /// not built again.
     fn reset(&self, name: &Path) -> Done {
-        let (bytes, copy) = (fs::read(root().join(name))?, self.tree.join(name));
+        let bytes = fs::read(root().join(name))?;
+        let copy = self.tree.join(name);
         if fs::read(&copy).is_ok_and(|there| there == bytes) {
             return Ok(());
         }

@@ -149,7 +149,8 @@ pub fn lint_portable() -> Done {
 pub fn release() -> Done {
     let tools = Tools::of("windows arm")?;
     let own = build_shipped()?;
-    let (arm, windows) = (tools.build(ARM)?, tools.build(WINDOWS)?);
+    let arm = tools.build(ARM)?;
+    let windows = tools.build(WINDOWS)?;
     let out = package::Out::new(&own, &package::folder())?;
     out.for_linux(&own, &package::OWN)?;
     out.for_linux(&arm.join("allod"), &package::ARM)?;

@@ -53,10 +53,8 @@ pub fn run() -> Done {
         command.arg(homes.join(home)).args(line.split_whitespace());
         command
     };
-    let (site, address) = (
-        Site::serve(&app)?,
-        TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?,
-    );
+    let site = Site::serve(&app)?;
+    let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let _market = Started::new(&mut allod(
         "market",
         &format!("market serve --url http://{address} --listen {address}"),

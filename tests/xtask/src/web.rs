@@ -36,7 +36,9 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         Build::Quick => ("dev", "debug", "web-quick"),
         Build::Shipped => ("web", "web", "web"),
     };
-    let (tools, bindgen, scratch) = (Tools::for_web()?, bindgen()?, target.join("cross/target"));
+    let tools = Tools::for_web()?;
+    let bindgen = bindgen()?;
+    let scratch = target.join("cross/target");
     let mut compile = tools.command(
         "cargo",
         &format!("build --locked --target {WASM} --profile {profile}"),
@@ -58,7 +60,8 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         );
     }
     shell::run(&mut compile)?;
-    let (out, modules) = (target.join(name), target.join(name).join("modules"));
+    let out = target.join(name);
+    let modules = target.join(name).join("modules");
     shell::empty_folder(&out)?;
     for (library, module) in MODULES {
         let wasm = scratch
@@ -102,10 +105,8 @@ fn bindgen() -> Done<PathBuf> {
     let version = lock
         .split_once("name = \"wasm-bindgen\"\nversion = \"")
         .and_then(|(_, rest)| rest.split('"').next());
-    let (version, folder) = (
-        version.ok_or("Cargo.lock lacks wasm-bindgen.")?,
-        shell::target().join("cross/bindgen"),
-    );
+    let version = version.ok_or("Cargo.lock lacks wasm-bindgen.")?;
+    let folder = shell::target().join("cross/bindgen");
     let program = folder.join("bin/wasm-bindgen");
     if !output(&mut command(&program, "--version")).is_ok_and(|said| said.ends_with(version)) {
         let mut install = cargo(&format!(

@@ -96,7 +96,8 @@ fn two_people_pair_and_see_the_same() {
         (inviter.sas.words(), inviter.sas.emoji()),
         (scanner.sas.words(), scanner.sas.emoji())
     );
-    let (inviter, scanner) = (inviter.rs.schedule(), scanner.rs.schedule());
+    let inviter = inviter.rs.schedule();
+    let scanner = scanner.rs.schedule();
     assert_eq!(inviter.session_psk.expose(), scanner.session_psk.expose());
     assert_eq!(
         *inviter.chain_scanner.to_bytes(),
@@ -701,10 +702,8 @@ fn a_man_in_the_middle_who_knows_the_secret_is_seen_on_the_two_screens() {
 fn the_code_to_compare_depends_on_both_shares_and_both_bundles() {
     let (_, scanner, _, _) = World::seeded(23).third();
     let mut said = scanner.said;
-    let (a, b) = (
-        SecretKey::from_bytes([1; 32]),
-        SecretKey::from_bytes([2; 32]),
-    );
+    let a = SecretKey::from_bytes([1; 32]);
+    let b = SecretKey::from_bytes([2; 32]);
     let sas = |said: &Transcript, scanner, inviter| {
         said.outcome(&a, &b, &[scanner; 32], &[inviter; 32]).sas
     };

@@ -46,7 +46,8 @@ impl RightOutcomeJson {
     pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
         let proof_until = request.proof_until().map(Time);
         let covered = request.covered.clone().unwrap_or_default();
-        let (transfer, systems) = (transfer.map(Word::Known), convert_all(&covered.systems));
+        let transfer = transfer.map(Word::Known);
+        let systems = convert_all(&covered.systems);
         let plain = Self {
             transfer,
             proof_until,
@@ -152,7 +153,8 @@ impl From<&SystemOutcome> for SystemPartJson {
             until: one.until.map(known_time),
             ground: one.ground.clone(),
         });
-        let (given, erased) = (counts(&system.given), counts(&system.erased));
+        let given = counts(&system.given);
+        let erased = counts(&system.erased);
         Self {
             system: system.name.clone(),
             given,
@@ -321,10 +323,8 @@ pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
         .collect();
     values.retain(|one| {
         let mut parts = one.path.splitn(3, '/');
-        let (kind, field) = (
-            parts.next().unwrap_or_default(),
-            parts.nth(1).unwrap_or_default(),
-        );
+        let kind = parts.next().unwrap_or_default();
+        let field = parts.nth(1).unwrap_or_default();
         !is_annex(kind)
             && !["their_id", THEIR_LABELS].contains(&field)
             && !concluded.contains(one.path.trim_end_matches(CONCLUDED))

@@ -30,7 +30,8 @@ pub async fn run(api: &Api, check: Check) -> Reply<()> {
 pub async fn keep_checking(api: Api) {
     let event_buffer = api.event_buffer();
     let checking = async {
-        let (mut seen, mut wait) = (0, LATER);
+        let mut seen = 0;
+        let mut wait = LATER;
         loop {
             tokio::select! {
                 _ = event_buffer.next_of("domain_named", seen) => {}
@@ -61,7 +62,8 @@ async fn look_for(api: &Api, look: Look) -> Reply<()> {
 /// Looks for the keys of restores when they are due, one at a time.
 async fn keep_looking(api: &Api) {
     let event_buffer = api.event_buffer();
-    let (mut seen, mut wait) = (0, SOON);
+    let mut seen = 0;
+    let mut wait = SOON;
     loop {
         tokio::select! {
             _ = event_buffer.next_of("restore_signed", seen) => {}

@@ -44,7 +44,8 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
     let headers = headers(&file.name, file.size_bytes);
     // After an error the connection breaks off, so the caller sees that something is missing.
     let parts = stream::iter(0..file.parts()).then(move |number| {
-        let (api, fingerprint) = (api.clone(), file.fingerprint.clone());
+        let api = api.clone();
+        let fingerprint = file.fingerprint.clone();
         async move {
             let part = store::part(&api, &fingerprint, number).await;
             part.map(axum::body::Bytes::from_owner)

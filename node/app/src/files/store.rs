@@ -82,7 +82,8 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
         name: safe_name_for(name, bytes),
         size_bytes: bytes.len() as u64,
     };
-    let (cleanup, protection) = (api.kept::<Cleanup>(), Arc::from(file.fingerprint.as_str()));
+    let cleanup = api.kept::<Cleanup>();
+    let protection = Arc::from(file.fingerprint.as_str());
     let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
     let kept = StoredFile {
@@ -94,10 +95,8 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     if find(api, &file.fingerprint).await?.is_none() {
         let mut parts = bytes.chunks(PART_BYTES);
         for number in 0..file.parts() {
-            let (file, part) = (
-                file.clone(),
-                Zeroizing::new(parts.next().unwrap_or_default().to_vec()),
-            );
+            let file = file.clone();
+            let part = Zeroizing::new(parts.next().unwrap_or_default().to_vec());
             api.step(move |tx| Ok(files::write(tx, &file, number, &part)?))
                 .await?;
         }
@@ -170,13 +169,11 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSe
     for kind in FILE_NAMING_KINDS {
         let mut after = None;
         while !fingerprints.is_empty() {
-            let (kind, page) = (
-                read_kind(kind)?,
-                Page {
-                    limit: READ_PER_STEP,
-                    after,
-                },
-            );
+            let kind = read_kind(kind)?;
+            let page = Page {
+                limit: READ_PER_STEP,
+                after,
+            };
             let named = api.step(move |tx| files::named(tx, &kind, &page)).await?;
             for fingerprint in &named.items {
                 fingerprints.remove(fingerprint);

@@ -52,7 +52,8 @@ pub async fn merge(
     while !load.left.is_empty() {
         load = api.step(|tx| load.next_step(tx)).await?;
     }
-    let (read, name) = (std::mem::take(&mut file.records), name.to_owned());
+    let read = std::mem::take(&mut file.records);
+    let name = name.to_owned();
     let merged = blocking(move || {
         // The samples were held three times, and the store is about to need room.
         let merged = health::merge(read, load.stored).inspect(|_| give_back_memory());

@@ -109,11 +109,14 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     if is_exported_original {
         return writing.return_original(&api, file.as_ref()).await;
     }
-    let (home, has_map) = (api.home().to_owned(), map.is_some());
+    let home = api.home().to_owned();
+    let has_map = map.is_some();
     // A larger file is not a paper, and is freed as soon as the child has it.
     let original = (file.as_ref().len() <= STORED_FILE_MAX_BYTES).then(|| file.clone());
     let read = move || {
-        let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
+        let maps = TableMaps::load(&home);
+        let map = map.as_ref();
+        let about = about.as_deref();
         Ok(import::confined::read(
             file,
             Hints {
@@ -369,7 +372,8 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
             page.held_back,
             page.held_back_more,
         );
-        (all.import, all.next) = (page.import, page.next);
+        all.import = page.import;
+        all.next = page.next;
     }
     remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.

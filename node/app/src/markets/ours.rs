@@ -79,7 +79,8 @@ pub async fn keep_up(api: Api) {
     if api.host.shard.is_none() {
         return;
     }
-    let (mut shared, mut known) = (api.event_buffer().changes.shared(), None);
+    let mut shared = api.event_buffer().changes.shared();
+    let mut known = None;
     loop {
         if let Ok(ours) = api.output(Markets::List).await
             && known.replace(ours.clone()).as_ref() != Some(&ours)

@@ -82,7 +82,8 @@ impl Retries {
     ) -> Result<T, Failure> {
         api.step(|tx| {
             let before: Self = tx.get(&Key::meta(ROW))?.unwrap_or_default();
-            let (mut all, now) = (before.clone(), tx.wall());
+            let mut all = before.clone();
+            let now = tx.wall();
             if !all.0.is_empty() && !tx.has(&Key::meta(NOT_RESTORED_ROW))? {
                 all.0
                     .iter_mut()
@@ -129,7 +130,8 @@ impl Retries {
         let State::Trying(code) = &retry.state else {
             return None;
         };
-        (retry.changed, retry.tries) = (now, retry.tries + 1);
+        retry.changed = now;
+        retry.tries = retry.tries + 1;
         Some(code.clone())
     }
 
@@ -157,7 +159,8 @@ impl Retry {
     /// Ends it, unless it has ended already.
     pub fn end(&mut self, how: State, now: Timestamp) {
         if self.is_trying() {
-            (self.state, self.changed) = (how, now);
+            self.state = how;
+            self.changed = now;
         }
     }
 
@@ -224,7 +227,8 @@ mod tests {
     }
 
     fn tried_at(times: impl Iterator<Item = Timestamp>) -> (u32, Retries) {
-        let (mut tries, mut all) = (0, Retries::default());
+        let mut tries = 0;
+        let mut all = Retries::default();
         all.add(code(0), SCANNED);
         for now in times {
             all.expire(now);

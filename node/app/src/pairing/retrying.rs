@@ -79,7 +79,8 @@ async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
                 _ => continue,
             },
         };
-        let (scanned, until) = (Time(retry.scanned), Time(retry.until()));
+        let scanned = Time(retry.scanned);
+        let until = Time(retry.until());
         listed.push(RetryJson {
             id: retry.id,
             state: state.into(),
@@ -171,7 +172,8 @@ async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
 
 /// Confirms a pairing, or declines it if its code was stopped during the try.
 async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
-    let (work, wanted) = (api.kept::<Work>(), id.clone());
+    let work = api.kept::<Work>();
+    let wanted = id.clone();
     let _turn = work.turn.lock().await;
     let is_wanted = Retries::change(api, move |all, _| all.trying(&wanted).is_some()).await?;
     let words = if is_wanted {

@@ -67,7 +67,8 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
             "must be from a second to a hundred years",
         ));
     }
-    let (required, optional) = (selectors(&ask.selectors)?, selectors(&ask.optional)?);
+    let required = selectors(&ask.selectors)?;
+    let optional = selectors(&ask.optional)?;
     let mode = read_mode_for(ask.mode.as_deref(), [&required, &optional])?;
     Ok(Box::new(Asking {
         required,

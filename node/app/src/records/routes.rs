@@ -41,7 +41,9 @@ pub fn routes() -> Routes {
 
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
     let lang = language_of(&headers);
-    let (mut items, mut about, mut spelled) = (Vec::new(), Vec::new(), Vec::new());
+    let mut items = Vec::new();
+    let mut about = Vec::new();
+    let mut spelled = Vec::new();
     for mut item in request.items {
         items.extend(criteria(&api, &item).await?);
         if let Some(whom) = item.about.take() {
@@ -104,10 +106,8 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let Some(criteria) = &item.concluded else {
         return Ok(None);
     };
-    let (path, mut about) = (
-        field_path(&format!("{}{CONCLUDED}", item.path))?,
-        item.about.clone(),
-    );
+    let path = field_path(&format!("{}{CONCLUDED}", item.path))?;
+    let mut about = item.about.clone();
     if about.is_none() {
         let fields = api
             .find(command::Get::new(
@@ -242,7 +242,8 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
 }
 
 async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
-    let (mut kind, mut record) = (None, None);
+    let mut kind = None;
+    let mut record = None;
     match request.prefix {
         Some(text) if text.contains('/') => record = Some(record_path(&text)?),
         Some(text) => kind = Some(read_kind(&text)?),

@@ -71,12 +71,10 @@ async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
 }
 
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
-    let (purposes, usage) = (
-        Some(vec![read_purpose(&request.purpose)?]),
-        Usage::Counted {
-            reason: request.reason,
-        },
-    );
+    let purposes = Some(vec![read_purpose(&request.purpose)?]);
+    let usage = Usage::Counted {
+        reason: request.reason,
+    };
     lent_values(&api, request.name, purposes, usage).await
 }
 

@@ -30,10 +30,8 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
             .retain(|one| !answer.include.contains(&one.record));
     }
     let answered = carry_out(&api, answer).await?;
-    let (left_out, left_out_more) = (
-        guesses.probable,
-        Some(guesses.more).filter(|more| *more > 0),
-    );
+    let left_out = guesses.probable;
+    let left_out_more = Some(guesses.more).filter(|more| *more > 0);
     Ok(SentRequestJson {
         left_out,
         left_out_more,

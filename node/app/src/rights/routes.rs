@@ -44,7 +44,8 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
     let ours = request
         .direction
         .map(|direction| direction == RequestDirection::Out);
-    let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
+    let page = page(request.limit, request.after)?;
+    let is_waiting = request.waiting;
     let own = if is_waiting {
         api.answer(rights::ListWaiting(others.own_page(&page)))
             .await?

@@ -121,22 +121,19 @@ fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> G
             std::cmp::Reverse(one.evidence.len()),
         )
     });
-    let (all, specific) = (
-        probable.len(),
-        probable.partition_point(|one| !is_vague(one)),
-    );
+    let all = probable.len();
+    let specific = probable.partition_point(|one| !is_vague(one));
     probable.truncate(LISTED_MAX.min(specific + VAGUE_MAX));
 
-    let (named, mut records) = (sought.records.len(), sought.records);
+    let named = sought.records.len();
+    let mut records = sought.records;
     if let Some(words) = &sought.words {
         records.extend(index.unlinked(Lookup::Phone(words)));
         records.extend(index.unlinked(Lookup::Phrase(words)));
         records.extend(index.unlinked(Lookup::Beginnings(words)));
     }
-    let (mut seen, mut found) = (
-        BTreeSet::from_iter(probable.iter().map(|one| one.record.clone())),
-        Vec::new(),
-    );
+    let mut seen = BTreeSet::from_iter(probable.iter().map(|one| one.record.clone()));
+    let mut found = Vec::new();
     for record in records
         .into_iter()
         .filter(|record| seen.insert(record.clone()))

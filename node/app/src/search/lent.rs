@@ -38,13 +38,15 @@ type Matches = Vec<(usize, FieldPath)>;
 impl LentSearch {
     /// Returns the matches of one page, and the next cursor.
     fn page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
-        let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
+        let peer = Relationship::named(tx, &self.peer)?;
+        let purpose = self.purpose.as_ref();
         let page = Page {
             limit: RECORDS_PER_STEP,
             after: self.after,
         };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
-        let (wanted, mut found) = (key(&self.text), Vec::new());
+        let wanted = key(&self.text);
+        let mut found = Vec::new();
         for record in &listed.items {
             for path in record
                 .fields

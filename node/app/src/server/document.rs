@@ -39,7 +39,8 @@ struct Schemas {
 
 impl Schemas {
     fn of(described: Described) -> Self {
-        let ((own, named), path) = (described.schemas(), described.path);
+        let (own, named) = described.schemas();
+        let path = described.path;
         let is_inline = path.contains('<') || !path.starts_with("allod");
         Self {
             name: described.name(),
@@ -156,7 +157,8 @@ impl Entry {
 
     /// The operation's object in the document. The schemas that it names are added to `schemas`.
     fn described(&self, schemas: &mut Value) -> Value {
-        let ([mut request, answer], route) = (self.schemas.map(Schemas::of), self.route);
+        let [mut request, answer] = self.schemas.map(Schemas::of);
+        let route = self.route;
         let declared = request.own.clone();
         let mut operation = json!({
             "tags": [self.tag],
@@ -183,10 +185,8 @@ impl Entry {
                 .filter(|fields| fields.len() == 1);
             let whole = fields.and_then(|fields| fields.get("body")).cloned();
             request.is_inline = whole.is_some();
-            let (owner, schema) = (
-                request.name.clone(),
-                whole.unwrap_or(request.add_to(schemas)),
-            );
+            let owner = request.name.clone();
+            let schema = whole.unwrap_or(request.add_to(schemas));
             let mut body = resolved(&schema, schemas).clone();
             combine(&mut body, &owner);
             let is_required =
@@ -254,7 +254,8 @@ impl Entry {
 
 /// The document of these operations. `refused` describes the error response that all of them have.
 pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused: &str) -> Value {
-    let (mut paths, mut schemas) = (Value::Null, Value::Null);
+    let mut paths = Value::Null;
+    let mut schemas = Value::Null;
     let schema = Schemas::of(Described::of::<ErrorJson>()).add_to(&mut schemas);
     let error =
         json!({ "description": refused, "content": { "application/json": { "schema": schema } } });

@@ -73,7 +73,8 @@ impl Routes {
     }
 
     fn with_erased(mut self, entry: Entry, handler: Erased) -> Self {
-        let (route, entry) = (entry.route, Arc::new(entry));
+        let route = entry.route;
+        let entry = Arc::new(entry);
         let method = route
             .method
             .parse::<Method>()

@@ -58,10 +58,8 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
     } else {
         owner
     };
-    let (path, selector) = (
-        format!("{NAME}/{ID}(/{NAME})?"),
-        format!(r"{NAME}/(\*|{ID})/{NAME}"),
-    );
+    let path = format!("{NAME}/{ID}(/{NAME})?");
+    let selector = format!(r"{NAME}/(\*|{ID})/{NAME}");
     let words = vec![Pattern(r"[\p{L}\p{N}]".into()), MaxLength(200)];
     match (owner, name) {
         ("Search" | "ReadLatest" | "ListOfKind" | "RunQuery", "limit")

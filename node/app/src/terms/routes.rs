@@ -125,10 +125,8 @@ async fn list_proposals(
     request: ListProposals,
 ) -> Reply<Items<ProposalJson>> {
     let state = request.state.map(Into::into);
-    let (peer, page) = (
-        peer(&api, request.who).await?,
-        page(request.limit, request.after)?,
-    );
+    let peer = peer(&api, request.who).await?;
+    let page = page(request.limit, request.after)?;
     // A name is one shard's own.
     let others = if peer.is_some() {
         Others::default()
@@ -192,10 +190,8 @@ async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJs
 }
 
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
-    let (peer, page) = (
-        peer(&api, request.who).await?,
-        page(request.limit, request.after)?,
-    );
+    let peer = peer(&api, request.who).await?;
+    let page = page(request.limit, request.after)?;
     api.answer(terms::List {
         peer,
         state: Some(terms::State::Accepted),

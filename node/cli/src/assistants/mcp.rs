@@ -128,7 +128,8 @@ impl ServerHandler for Server {
             .protocol_version()
             .is_some_and(|version| version >= ProtocolVersion::V_2026_07_28)
         {
-            (list.ttl_ms, list.cache_scope) = (Some(0), Some(CacheScope::Public));
+            list.ttl_ms = Some(0);
+            list.cache_scope = Some(CacheScope::Public);
         }
         Ok(list)
     }

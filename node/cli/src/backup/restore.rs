@@ -112,8 +112,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let work = blocking(move || Ok(allod_home::restore(opened, options)?));
     let (restored, waiting) = with_progress(work, &read, size_bytes).await?;
     let site = waiting.site.clone();
-    let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
-    let (home, at) = (session.home.display().to_string(), known_time(restored.at));
+    let is_company = restored.kind == KindWord::Vendor;
+    let waiting = ReviewJson::from(waiting);
+    let home = session.home.display().to_string();
+    let at = known_time(restored.at);
     end_if_json(&RestoredJson {
         home: &home,
         node: &restored.node,
@@ -145,11 +147,9 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
 /// Tells a company what is off, and how it gets back to work.
 fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>) -> Done {
     say("review-restore-lost")?;
-    let (keys, codes, logins) = (
-        waiting.keys.len(),
-        waiting.codes.len(),
-        waiting.logins.len(),
-    );
+    let keys = waiting.keys.len();
+    let codes = waiting.codes.len();
+    let logins = waiting.logins.len();
     say(msg!("review-restore-off", keys, codes, logins))?;
     let gateway = Settings::load(&session.home)?.gateway;
     match (gateway.address, gateway.tls_cert) {
@@ -179,10 +179,8 @@ async fn open_file(
 ) -> Done<(ClosedBackup<Input>, String, u64)> {
     // Opening a pipe may block.
     blocking(move || {
-        let (file, shown) = (
-            File::open(&path).at_path(&path)?,
-            path.display().to_string(),
-        );
+        let file = File::open(&path).at_path(&path)?;
+        let shown = path.display().to_string();
         let about = file.metadata().at_path(&path)?;
         if about.is_dir() {
             return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));

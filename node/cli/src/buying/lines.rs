@@ -273,7 +273,8 @@ fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
         Value::Bool(is) => translate(if *is { "page-yes" } else { "page-no" }),
         Value::String(text) if !is_number(text) => quoted(text),
         _ if known.is_some_and(|fact| fact.of == Type::Decimal) => {
-            let (written, currency) = (value_text(value), &offer.tariff.currency);
+            let written = value_text(value);
+            let currency = &offer.tariff.currency;
             match written.parse() {
                 Ok(number) => locale().money(number, currency),
                 Err(_) => figure(lang(), plain(&format!("{written} {currency}"))),

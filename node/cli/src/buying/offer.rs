@@ -274,7 +274,8 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
         let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
         confirmed(args.consent, &what_leaves(&preview), question).await?;
     }
-    (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
+    request.wish = Some(preview.wish);
+    request.digest = Some(preview.digest);
     let choice = session
         .answer(ChooseOffer::new(preview.offer.offer, request))
         .await?;

@@ -85,7 +85,9 @@ impl<'c> Batch<'c> {
     /// Imports all files. Returns the totals if any file was read, and the first failure of a file
     /// that the person named.
     pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
-        let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
+        let mut all = ImportedJson::default();
+        let mut failed = None;
+        let mut left_out = 0;
         let mut may_be_payments = None;
         let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {

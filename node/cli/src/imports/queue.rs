@@ -22,7 +22,9 @@ pub struct FileQueue {
 
 impl FileQueue {
     pub fn behind(paths: &[PathBuf]) -> Self {
-        let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
+        let read_bytes = Arc::default();
+        let mut size_bytes = 0;
+        let mut opened = Vec::new();
         let opener = Opener::default();
         for path in paths {
             let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
@@ -31,7 +33,8 @@ impl FileQueue {
                 .flat_map(|file| fs::metadata(&file.path))
                 .map(|about| about.len())
                 .sum::<u64>();
-            let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
+            let read = Arc::clone(&read_bytes);
+            let opener = opener.clone();
             opened.push(with_mails_joined(
                 Box::new(
                     files

@@ -131,7 +131,8 @@ pub async fn ask(
         open.extend(Topic::iter());
     }
     // A guess that the person has not been asked about is not offered as the default.
-    let (mut guessed, mut misfits) = (open.clone(), 0);
+    let mut guessed = open.clone();
+    let mut misfits = 0;
     loop {
         while let Some(topic) = open.pop_first() {
             let all = imports::questions(&table, lang());

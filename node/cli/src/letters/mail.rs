@@ -50,11 +50,9 @@ pub async fn send(
         .outgoing
         .clone()
         .ok_or_else(|| CliError::internal("the answer has no mail"))?;
-    let (proceeding, place, from) = (
-        &draft.proceeding,
-        draft.proceeding.newest(),
-        outgoing.from.concat(),
-    );
+    let proceeding = &draft.proceeding;
+    let place = draft.proceeding.newest();
+    let from = outgoing.from.concat();
     let facts = facts!(from = &from, to = &outgoing.to);
     if consent.has_reader() {
         let step = &proceeding.steps[place];

@@ -123,7 +123,8 @@ fn new_address(view: &MoveJson) -> String {
 }
 
 fn checklist(view: &MoveJson) -> Vec<String> {
-    let (mut lines, is_planned) = (Vec::new(), view.stage != MoveStage::Unplanned);
+    let mut lines = Vec::new();
+    let is_planned = view.stage != MoveStage::Unplanned;
     if is_planned {
         lines.push(translate(moving::title(view, lang())));
         lines.extend(view.stage.is_pending().then(|| new_address(view)));

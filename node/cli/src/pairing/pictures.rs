@@ -54,7 +54,8 @@ impl<'a> Pictures<'a> {
         else {
             return print_bytes(said.as_bytes());
         };
-        let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
+        let columns = usize::from(columns.0.max(1));
+        let rows = usize::from(rows.0);
         // With both colours set, the code scans on any background. Without colour, the background
         // is a guess.
         let paint = if has_colour() {

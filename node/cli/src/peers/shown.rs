@@ -170,7 +170,8 @@ pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
 
 /// Prints that a company may have lost the relationship, what that means, and what to do about it.
 pub fn say_unrecognised(view: &PeerJson) -> Done {
-    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else {
+    let peer = &view.peer;
+    let Some(notice) = &view.unrecognised else {
         return Ok(());
     };
     let is_open = view.state != PeerState::Closed;

@@ -211,10 +211,8 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
     if size_bytes > VALUE_MAX_BYTES {
         return Err(too_large(item, size_bytes));
     }
-    let (path, r#type) = (
-        item.path.clone(),
-        item.explicit.map(|explicit| explicit.as_str().to_owned()),
-    );
+    let path = item.path.clone();
+    let r#type = item.explicit.map(|explicit| explicit.as_str().to_owned());
     Ok(SetItemJson {
         path,
         r#type,
@@ -260,7 +258,8 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 /// Reads a file to its end, unless it is larger than a value may be.
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Allow two extra bytes, since a final line ending does not count.
-    let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
+    let most = VALUE_MAX_BYTES + 2;
+    let mut bytes = Vec::new();
     let read = source
         .take(most as u64 + 1)
         .read_to_end(&mut bytes)

@@ -196,7 +196,8 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
                 .iter()
                 .find(|one| Some(one.path.as_str()) == criteria.path.strip_suffix(CONCLUDED))
             {
-                let (thing, value) = (parts(&one.path).2, value_text(&one.value));
+                let thing = parts(&one.path).2;
+                let value = value_text(&one.value);
                 say(msg!(
                     "rights-concluded",
                     thing,
@@ -312,9 +313,11 @@ pub async fn note_corrections(session: &Session, new: &RequestRight) -> Done {
 /// Lends the records of an answer as they are now. A delicate field is lent only if it is named.
 pub async fn lend(session: &Session, args: LendArgs) -> Done {
     let consent = args.consent;
-    let (purpose, until) = (typed_purpose(&args.purpose)?, args.until.end()?);
+    let purpose = typed_purpose(&args.purpose)?;
+    let until = args.until.end()?;
     let brought = session.call(ReadRightValues::new(&args.request)).await?;
-    let (mut values, mut delicate) = (lendable(brought.items), BTreeSet::new());
+    let mut values = lendable(brought.items);
+    let mut delicate = BTreeSet::new();
     values.retain(|one| {
         let (kind, id, field) = parts(&one.path);
         let naming = args

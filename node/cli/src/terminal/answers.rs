@@ -40,7 +40,8 @@ pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
 
 /// The answer's text, with an empty value for each key that it lacks.
 fn filled(answer: &Value, described: Described) -> String {
-    let (mut answer, (schema, named)) = (answer.clone(), described.schemas());
+    let mut answer = answer.clone();
+    let (schema, named) = described.schemas();
     fill(&mut answer, &schema, &named.into());
     answer.to_string()
 }

@@ -159,7 +159,8 @@ impl From<ErrorBody> for Failure {
             table,
         }: ErrorBody,
     ) -> Self {
-        let (code, facts) = (code.known().unwrap_or(Code::Failed), Facts::of_map(&facts));
+        let code = code.known().unwrap_or(Code::Failed);
+        let facts = Facts::of_map(&facts);
         Self {
             code,
             id,

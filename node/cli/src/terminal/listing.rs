@@ -34,13 +34,11 @@ impl Session {
         request: impl Request<Answer: Listing<Item = T>>,
         page: &PagingArgs,
     ) -> Pages<'_, T> {
-        let (
-            call,
-            PagingArgs {
-                limit: wanted,
-                after,
-            },
-        ) = (request.to_call().untyped(), page.clone());
+        let call = request.to_call().untyped();
+        let PagingArgs {
+            limit: wanted,
+            after,
+        } = page.clone();
         let raw = RawPages {
             session: self,
             call,
@@ -151,7 +149,8 @@ impl RawPages<'_> {
 
     /// Prints the pages as one JSON document. If the first page is refused, nothing is printed.
     async fn json(&mut self) -> Done {
-        let (mut text, mut separator) = (String::from("{\"items\":["), "");
+        let mut text = String::from("{\"items\":[");
+        let mut separator = "";
         while let Some(page) = self.next().await? {
             for item in page {
                 text.extend([separator, &plain_json(&item.to_string())]);

@@ -48,7 +48,8 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
-    let (installed, running) = (unit.is_installed(), is_running(session).await);
+    let installed = unit.is_installed();
+    let running = is_running(session).await;
     let file = unit.file.display().to_string();
     end_if_json(&ServiceJson {
         installed,

@@ -189,7 +189,8 @@ impl InputFile {
 /// Whether to skip a path. Hidden files are skipped, but not a Maildir's folders, which begin with
 /// a dot too. A Maildir's `tmp` holds incomplete mails.
 fn should_skip(path: &Path) -> bool {
-    let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
+    let name = last_part(path);
+    let is_maildir = || path.join("cur").is_dir();
     // These say nothing about the person's companies. Thunderbird numbers a name that is taken, as
     // in `Sent-1`.
     let role = Role::usual_for(

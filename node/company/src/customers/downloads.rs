@@ -56,7 +56,8 @@ async fn download_customers(
     others: Others,
     DownloadCustomers { body: request }: DownloadCustomers,
 ) -> Reply<CustomerFileJson> {
-    let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
+    let search = request.search.as_deref();
+    let purpose = request.purpose.as_deref();
     let wanted = wanted(&api, search, purpose).await?;
     let lang = Lang::iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
     let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
@@ -130,10 +131,8 @@ async fn download_rows(
     let known = api.output(downloads::ListDownloads).await?;
     let id = DownloadId::whole(&id).filter(|id| known.iter().all(|view| view.download.id != *id));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
-    let (found, mut rows) = (
-        roster::current(&api).await?.find(&wanted, api.now()),
-        Vec::new(),
-    );
+    let found = roster::current(&api).await?.find(&wanted, api.now());
+    let mut rows = Vec::new();
     record(
         &api,
         id,

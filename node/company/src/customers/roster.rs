@@ -132,7 +132,8 @@ fn standings(
         people.iter().copied(),
     )?;
     for id in people {
-        let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
+        let chosen = Chosen::of(tx, id)?;
+        let peer = Relationship::find(tx, id)?;
         let peer = peer.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::open_with(tx, id)?
             .into_iter()
@@ -360,9 +361,11 @@ impl Roster {
         }
         // Small loans come first, so that a long column can't keep an address from being found.
         view.loans.sort_by_key(|loan| loan.records.len());
-        let (mut purposes, mut words) = (Vec::<(Option<usize>, Timestamp)>::new(), Vec::new());
+        let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
+        let mut words = Vec::new();
         for loan in &view.loans {
-            let (place, ends) = (place(&loan.purpose), loan.ends.unwrap_or(Timestamp::NEVER));
+            let place = place(&loan.purpose);
+            let ends = loan.ends.unwrap_or(Timestamp::NEVER);
             match purposes.iter_mut().find(|(purpose, _)| *purpose == place) {
                 Some((_, known)) => *known = ends.max(*known),
                 None => purposes.push((place, ends)),
@@ -444,7 +447,8 @@ impl Roster {
 
     async fn learn(&mut self, api: &Api, people: &[RelationshipId]) -> Result<(), Failure> {
         for some in people.chunks(READ_AT_ONCE) {
-            let (views, some) = (read(api, some, None, &Usage::Indexed).await?, some.to_vec());
+            let views = read(api, some, None, &Usage::Indexed).await?;
+            let some = some.to_vec();
             let standings = api.step(|tx| standings(tx, some)).await?;
             views
                 .into_iter()
@@ -636,7 +640,8 @@ mod tests {
     fn a_purpose_is_listed_until_its_last_loan_ends_or_is_taken_back() {
         let terms = Vec::from_iter(Purpose::all().take(2));
         let [first, second] = [0, 1].map(|place| Purpose::parse(terms[place]).unwrap());
-        let (mut roster, at) = (Roster::default(), Timestamp::from_millis);
+        let mut roster = Roster::default();
+        let at = Timestamp::from_millis;
         lends(&mut roster, 1, &[(&first, None), (&second, Some(at(10)))]);
         lends(&mut roster, 2, &[(&first, None)]);
         assert_eq!(roster.purposes(at(9)), terms);

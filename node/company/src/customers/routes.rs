@@ -92,10 +92,8 @@ async fn own_table(
     limit: usize,
 ) -> Reply<CustomerTableJson> {
     let roster = roster_for(api, so_far).await?;
-    let ((found, first), partial) = (
-        roster.find_first(wanted, api.now(), skipped + limit),
-        roster.is_partial(),
-    );
+    let (found, first) = roster.find_first(wanted, api.now(), skipped + limit);
+    let partial = roster.is_partial();
     drop(roster);
     let people = Vec::from_iter(first.into_iter().skip(skipped));
     let (unconnected, rest) = unconnected(
@@ -128,7 +126,8 @@ async fn own_table(
         &usage,
     )
     .await?;
-    let (roster, now) = (roster::knowing(api, people.clone()).await?, api.now());
+    let roster = roster::knowing(api, people.clone()).await?;
+    let now = api.now();
     let fitting = views.iter().filter(|view| wanted.fits(view));
     let mut items = Vec::from_iter(fitting.map(|view| {
         ListedCustomerJson {
@@ -138,7 +137,8 @@ async fn own_table(
             ..row(&roster, view, COLUMN_LISTED)
         }
     }));
-    let (all, end) = (found + unconnected, skipped + people.len() + rest.len());
+    let all = found + unconnected;
+    let end = skipped + people.len() + rest.len();
     let unfitting = people.len() - items.len();
     items.extend(rest);
     Ok(CustomerTableJson {
@@ -162,10 +162,8 @@ async fn unconnected(
     if wanted.purpose.is_some() {
         return Ok((0, Vec::new()));
     }
-    let (words, [skip, limit]) = (
-        wanted.words.clone(),
-        [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX)),
-    );
+    let words = wanted.words.clone();
+    let [skip, limit] = [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX));
     let (count, contacts) =
         with_index(api, move |index| index.unconnected(&words, skip, limit)).await?;
     Ok((count, contacts.into_iter().map(unconnected_row).collect()))
@@ -187,8 +185,10 @@ async fn whole_table(
             .and_then(|at| at.parse::<u32>().ok())
             .unwrap_or(0) as usize
     };
-    let (own, first) = (others.own(), skipped + limit);
-    let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
+    let own = others.own();
+    let first = skipped + limit;
+    let search = request.search.as_deref();
+    let purpose = request.purpose.as_deref();
     let so_far = request.so_far;
     let order_of = |shard| {
         Some(
@@ -301,7 +301,8 @@ async fn own_order(
     first: usize,
 ) -> Reply<CustomerOrderJson> {
     let (unconnected, _) = unconnected(api, wanted, 0, 0).await?;
-    let (roster, now) = (roster_for(api, so_far).await?, api.now());
+    let roster = roster_for(api, so_far).await?;
+    let now = api.now();
     let (found, people) = roster.find_first(wanted, now, skipped.saturating_add(first));
     let changed = people
         .iter()
@@ -322,7 +323,8 @@ async fn own_order(
 /// Finds out who keeps confirmations of purges waiting.
 fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
     const LOOKED_AT: usize = 100;
-    let (mut waiting, mut systems) = (Task::run(WaitingPurges, tx)?, Vec::new());
+    let mut waiting = Task::run(WaitingPurges, tx)?;
+    let mut systems = Vec::new();
     waiting.sort_by_key(|(_, since)| *since);
     for system in System::all(tx)? {
         for (person, _) in waiting.iter().take(LOOKED_AT) {
@@ -369,11 +371,17 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     {
         named.extend(api.step(requesting).await?);
     }
-    let (roster, now) = (roster::knowing(api, named.clone()).await?, api.now());
+    let roster = roster::knowing(api, named.clone()).await?;
+    let now = api.now();
     // What a partial roster has read of anybody else may be out of date.
-    let (partial, named, mut proposing) = (roster.is_partial(), HashSet::<_>::from_iter(named), 0);
-    let (mut connected, mut lending, mut requests, mut asks, mut doubted) =
-        (0, 0, Vec::new(), Vec::new(), Vec::new());
+    let partial = roster.is_partial();
+    let named = HashSet::<_>::from_iter(named);
+    let mut proposing = 0;
+    let mut connected = 0;
+    let mut lending = 0;
+    let mut requests = Vec::new();
+    let mut asks = Vec::new();
+    let mut doubted = Vec::new();
     for (id, one) in roster
         .people
         .iter()

@@ -74,7 +74,8 @@ impl Sheet {
         ];
         let mut values = BTreeMap::<&str, Vec<String>>::new();
         for lent in one.lent.iter().flat_map(|loan| &loan.values) {
-            let (known, text) = (values.entry(&lent.selector).or_default(), self.text(lent));
+            let known = values.entry(&lent.selector).or_default();
+            let text = self.text(lent);
             // Two loans may hold the same field.
             if lent.selector.contains("/*/") || !known.contains(&text) {
                 known.push(text);

@@ -108,10 +108,8 @@ impl AccessLog {
             .get(REQUEST_ID)
             .and_then(|id| id.to_str().ok())
             .filter(|id| is_uuid(id));
-        let (id, key) = (
-            given.map_or_else(new_id, str::to_owned),
-            KnownKey::default(),
-        );
+        let id = given.map_or_else(new_id, str::to_owned);
+        let key = KnownKey::default();
         let line = Line {
             log: self,
             id,
@@ -148,11 +146,9 @@ impl Drop for Line<'_> {
         let (method, route) = self
             .route
             .map_or((OTHER, OTHER), |route| (route.method, route.path));
-        let (labels, status, took) = (
-            [("method", method), ("route", route)],
-            self.status,
-            self.began.elapsed(),
-        );
+        let labels = [("method", method), ("route", route)];
+        let status = self.status;
+        let took = self.began.elapsed();
         self.log
             .counts
             .calls
@@ -163,7 +159,8 @@ impl Drop for Line<'_> {
             .seconds
             .get_or_create(&labels)
             .observe(took.as_secs_f64());
-        let (id, ms) = (&self.id, took.as_millis());
+        let id = &self.id;
+        let ms = took.as_millis();
         if let Some(key) = self.key.0.get() {
             tracing::info!(%id, key = %key.long(), %method, %route, status, ms, "a call");
         } else if let Some(times) = locked(&self.log.strangers).count() {
@@ -173,7 +170,8 @@ impl Drop for Line<'_> {
 }
 
 fn fits(route: &Route, path: &str) -> bool {
-    let (declared, given) = (route.path.split('/'), path.split('/'));
+    let declared = route.path.split('/');
+    let given = path.split('/');
     declared.clone().count() == given.clone().count()
         && declared
             .zip(given)

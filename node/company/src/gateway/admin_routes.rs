@@ -66,10 +66,8 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
     let mut random = zeroize::Zeroizing::new([0; 32]);
     allod_platform::rng().fill_bytes(&mut *random);
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
-    let (name, hash) = (
-        request.name.trim().to_owned(),
-        SecretHash::of(secret.as_bytes()),
-    );
+    let name = request.name.trim().to_owned();
+    let hash = SecretHash::of(secret.as_bytes());
     let key = api
         .output(systems::AddKey {
             name,
@@ -90,10 +88,8 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
 }
 
 async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
-    let (views, attempts) = (
-        api.output(systems::ListSystems).await?,
-        api.kept::<webhook::Attempts>(),
-    );
+    let views = api.output(systems::ListSystems).await?;
+    let attempts = api.kept::<webhook::Attempts>();
     let failures = Vec::from_iter(
         views
             .iter()
@@ -152,11 +148,10 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
     if request.url.is_none() && !request.new_secret {
         return Err(NodeRefusal::BadWebhook {}.into());
     }
-    let (system, url) = (
-        other_than_mirror(request.name)?,
-        checked_url(&api, request.url).await?,
-    );
-    let (secret, replaces_secret) = (webhook::new_secret(), request.new_secret);
+    let system = other_than_mirror(request.name)?;
+    let url = checked_url(&api, request.url).await?;
+    let secret = webhook::new_secret();
+    let replaces_secret = request.new_secret;
     let change = systems::ChangeWebhook {
         system: system.clone(),
         url,

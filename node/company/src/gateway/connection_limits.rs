@@ -83,7 +83,8 @@ impl ConnectionLimits {
     /// Gives a new connection an anonymous slot.
     #[must_use]
     pub fn take(&self, from: IpAddr) -> Slot {
-        let (mut pools, evicted) = (self.pools(), Arc::<Notify>::default());
+        let mut pools = self.pools();
+        let evicted = Arc::<Notify>::default();
         if pools.anonymous.len() >= ANONYMOUS_MAX
             && let Some(number) = pools.next_to_evict()
             && let Some(oldest) = pools.anonymous.remove(&number)

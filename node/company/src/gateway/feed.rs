@@ -26,10 +26,8 @@ pub async fn list_people(
 ) -> Reply<Items<ListedPersonJson>> {
     // The operation takes an empty number for none, but a caller whose variable is empty must not
     // get everybody.
-    let (customer, page) = (
-        query.read("customer", "a text")?,
-        page(request.limit, request.after)?,
-    );
+    let customer = query.read("customer", "a text")?;
+    let page = page(request.limit, request.after)?;
     let read = |id: &str| {
         RelationshipId::whole(id)
             .ok_or_else(|| bad_parameter("after", "is not the `next` of a page"))
@@ -62,7 +60,8 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
     // A home that was restored from one shard's backup gets the cursors of the whole company.
     let is_of_shards = after.as_ref().is_some_and(|after| after.single().is_none());
     let after = after.and_then(|after| after.single());
-    let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + wait);
+    let mut moved = api.event_buffer().changes.feed();
+    let until = Instant::now() + wait;
     loop {
         let page = api.output(ReadFeed { after, limit }).await?;
         let restarted = page.is_restarted || is_of_shards;

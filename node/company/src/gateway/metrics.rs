@@ -123,7 +123,8 @@ fn answer(text: String) -> Response {
 
 /// This node's calls, and how it holds its shard if it has one. It reads no row.
 fn of_node(api: &Api) -> Metrics {
-    let (mut all, lease) = (Metrics::default(), &api.node().lease);
+    let mut all = Metrics::default();
+    let lease = &api.node().lease;
     api.kept::<Counts>().add_to(&mut all);
     let Some(shard) = &api.node().shard else {
         return all;
@@ -187,7 +188,8 @@ async fn recent_counts(api: &Api) -> Reply<String> {
 }
 
 async fn count(api: &Api) -> Reply<Metrics> {
-    let (mut all, now) = (Metrics::default(), api.now());
+    let mut all = Metrics::default();
+    let now = api.now();
     let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
     let status = api.output(command::Status {}).await?;
@@ -197,7 +199,8 @@ async fn count(api: &Api) -> Reply<Metrics> {
         "state",
         &[("paired", status.peers_paired)],
     );
-    let (back, away) = (("back", status.peers_back), ("away", status.peers_away));
+    let back = ("back", status.peers_back);
+    let away = ("away", status.peers_away);
     all.gauges(
         "customers",
         "Customers who are back after a restore, and those who are not",

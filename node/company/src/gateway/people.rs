@@ -79,10 +79,8 @@ pub async fn read_person(
             ));
         }
     };
-    let (people, purposes) = (
-        vec![person(&api, request.person).await?],
-        Some(caller.key.purposes()),
-    );
+    let people = vec![person(&api, request.person).await?];
+    let purposes = Some(caller.key.purposes());
     let PersonView {
         id,
         customer,
@@ -134,10 +132,8 @@ pub async fn passed(
     repeated: Option<Extension<Repeated>>,
     request: GatewayPassed,
 ) -> Reply<PassedJson> {
-    let (id, purposes) = (
-        person(&api, request.person).await?,
-        Some(caller.key.purposes()),
-    );
+    let id = person(&api, request.person).await?;
+    let purposes = Some(caller.key.purposes());
     let usage = match repeated {
         None => Usage::Passed {
             to: request.to,

@@ -13,6 +13,7 @@ pub async fn list_rights(api: Api, request: GatewayListRights) -> Reply<Items<Op
 }
 
 pub async fn put_part(api: Api, caller: Caller, part: GatewayPutPart) -> Reply<WaitingForJson> {
-    let (system, id) = (caller.system()?, person(&api, part.person).await?);
+    let system = caller.system()?;
+    let id = person(&api, part.person).await?;
     parts::put_part(&api, system, Some(id.long()), part.request, part.body).await
 }

@@ -109,7 +109,8 @@ mod tests {
     #[test]
     fn the_document_lists_the_words_of_each_state_and_the_members_of_each_body() {
         let entries = Vec::from_iter(scopes().into_iter().flat_map(|(_, routes)| routes.entries));
-        let (document, mut states) = (schema::of(&entries), 0);
+        let document = schema::of(&entries);
+        let mut states = 0;
         let resolved = |schema: &'_ serde_json::Value| match schema["$ref"].as_str() {
             Some(path) => document.pointer(&path[1..]).unwrap().clone(),
             None => schema.clone(),

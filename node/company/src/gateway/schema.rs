@@ -110,7 +110,8 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
         add(&mut parameter["schema"], keywords);
     }
     if idempotency_key::counts_for(method, path) {
-        let (name, most) = (idempotency_key::HEADER, idempotency_key::KEY_MAX_BYTES);
+        let name = idempotency_key::HEADER;
+        let most = idempotency_key::KEY_MAX_BYTES;
         let schema =
             json!({ "type": "string", "minLength": 1, "maxLength": most, "pattern": "^[ -~]+$" });
         parameters.push(
@@ -173,10 +174,8 @@ fn limits() -> Vec<Addition> {
     });
     let path = pattern(&format!("{NAME_PATTERN}/{ID_PATTERN}/{NAME_PATTERN}"));
     let text = |most: usize| json!({ "minLength": 1, "maxLength": most });
-    let (day, amount) = (
-        json!({ "format": "date" }),
-        json!({ "pattern": r"^[-+]?[0-9]{0,12}(\.[0-9]*)?$" }),
-    );
+    let day = json!({ "format": "date" });
+    let amount = json!({ "pattern": r"^[-+]?[0-9]{0,12}(\.[0-9]*)?$" });
     let mut all = vec![
         ("GatewayGiveRecord", "fields", fields),
         ("GatewayInvite", "customer", json!({ "pattern": r"\S" })),
@@ -238,7 +237,8 @@ fn offer_file() -> Value {
     let days = list(
         json!({ "type": "integer", "minimum": 1, "maximum": 7, "description": "1 is Monday." }),
     );
-    let (time, hours) = (text("Such as 22:00."), word(vec!["meter"]));
+    let time = text("Such as 22:00.");
+    let hours = word(vec!["meter"]);
     let rate = object(
         &["kwh"],
         json!({ "from": time, "to": time, "hours": hours, "days": days, "kwh": amount }),
@@ -256,10 +256,8 @@ fn offer_file() -> Value {
         .iter()
         .map(|member| json!({ "required": [member] }))
         .collect();
-    let (bound, is) = (
-        json!({ "type": ["string", "number"] }),
-        json!({ "type": ["string", "number", "boolean"] }),
-    );
+    let bound = json!({ "type": ["string", "number"] });
+    let is = json!({ "type": ["string", "number", "boolean"] });
     let answer = word(ComputedAnswer::iter().map(ComputedAnswer::as_str).collect());
     let criterion = object(
         &["answer"],

@@ -56,7 +56,8 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     api.shards()
         .inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
     // The company's other nodes trust only the certificate that was announced.
-    let (shards, url) = (api.shards().cloned(), listener.announced());
+    let shards = api.shards().cloned();
+    let url = listener.announced();
     let announce = move |hash| {
         shards
             .iter()
@@ -72,17 +73,13 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
         api.kept(),
         api.kept(),
     ));
-    let (router, pace) = (
-        router::router(api.clone()),
-        Pace {
-            file_max_bytes: 0,
-            ..Pace::default()
-        },
-    );
-    let (sweeping, log) = (
-        tokio::spawn(keep_sweeping(api.clone())),
-        AccessLog::new(router::routes(), api.kept()),
-    );
+    let router = router::router(api.clone());
+    let pace = Pace {
+        file_max_bytes: 0,
+        ..Pace::default()
+    };
+    let sweeping = tokio::spawn(keep_sweeping(api.clone()));
+    let log = AccessLog::new(router::routes(), api.kept());
     let server = Arc::new(Server {
         keys: ApiKeyCheck::new(api.clone()),
         log,
@@ -91,11 +88,9 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
         control,
         pace,
     });
-    let (limits, mut connections, mut accept_errors) = (
-        ConnectionLimits::default(),
-        JoinSet::new(),
-        LogLimiter::default(),
-    );
+    let limits = ConnectionLimits::default();
+    let mut connections = JoinSet::new();
+    let mut accept_errors = LogLimiter::default();
     loop {
         tokio::select! {
             biased;
@@ -128,7 +123,9 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
 
 impl Server {
     async fn connection(self: Arc<Self>, accepted: Accepted, slot: Arc<Slot>) {
-        let (pace, stopping, own_slot) = (self.pace, self.api.stopping(), Arc::clone(&slot));
+        let pace = self.pace;
+        let stopping = self.api.stopping();
+        let own_slot = Arc::clone(&slot);
         let served = async move {
             if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
                 let answer = move |request| match probes::answer(&self.api, &request) {

@@ -172,7 +172,9 @@ impl Delivery {
 
     fn ended(&mut self, news: News, outcome: AttemptOutcome, asked_pause: Duration) {
         let pause = if outcome == AttemptOutcome::Delivered {
-            (self.delivered, self.notification, self.failures) = (Some(news), None, 0);
+            self.delivered = Some(news);
+            self.notification = None;
+            self.failures = 0;
             DELIVERIES_APART
         } else {
             let pause = RETRY_FIRST
@@ -189,7 +191,8 @@ impl Delivery {
 
 /// Notifies the systems of a node. It never returns.
 pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: Arc<Changed>) {
-    let (mut feed, mut under_way) = (node.event_buffer.changes.feed(), JoinSet::new());
+    let mut feed = node.event_buffer.changes.feed();
+    let mut under_way = JoinSet::new();
     let reach = if node.settings.gateway.private_webhooks {
         Reach::Any
     } else {
@@ -198,7 +201,8 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
     // The names of systems are secret while the node is locked, so each is known by a hash of its
     // webhook.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
-    let (mut last_wish, mut shared) = (0, node.event_buffer.changes.shared());
+    let mut last_wish = 0;
+    let mut shared = node.event_buffer.changes.shared();
     loop {
         feed.mark_unchanged();
         let mut wake = Instant::now() + RETRY_MAX;

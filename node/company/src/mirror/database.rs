@@ -381,22 +381,20 @@ impl Tx<'_> {
     /// changed.
     async fn make_equal(&self, people: &[Person]) -> Result<(), Fault> {
         let ids = column(people, |person| person.id.long());
-        let (mut loans, mut records) = (Vec::new(), Vec::new());
+        let mut loans = Vec::new();
+        let mut records = Vec::new();
         for (id, person) in ids.iter().zip(people) {
             for loan in &person.loans {
                 loans.push((id, person, loan));
                 records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
             }
         }
-        let (lenders, grants) = (
-            column(&loans, |row| row.0),
-            column(&loans, |row| &row.2.grant),
-        );
-        let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
-        let (kinds, names) = (
-            column(&records, |row| &row.2.kind),
-            column(&records, |row| &row.2.id),
-        );
+        let lenders = column(&loans, |row| row.0);
+        let grants = column(&loans, |row| &row.2.grant);
+        let owners = column(&records, |row| row.0);
+        let under = column(&records, |row| row.1);
+        let kinds = column(&records, |row| &row.2.kind);
+        let names = column(&records, |row| &row.2.id);
         let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
         // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
         let are_new =
@@ -409,14 +407,10 @@ impl Tx<'_> {
         }
         let put =
             |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
-        let (customers, purposes) = (
-            column(&loans, |row| &row.1.customer),
-            column(&loans, |row| &row.2.purpose),
-        );
-        let (ends, untils) = (
-            column(&loans, |row| row.2.ends),
-            column(&loans, |row| row.2.readable_until),
-        );
+        let customers = column(&loans, |row| &row.1.customer);
+        let purposes = column(&loans, |row| &row.2.purpose);
+        let ends = column(&loans, |row| row.2.ends);
+        let untils = column(&loans, |row| row.2.readable_until);
         let are_cut = column(&loans, |row| row.1.is_cut);
         let held = [
             self.node(),
@@ -430,10 +424,8 @@ impl Tx<'_> {
         ];
         self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held)
             .await?;
-        let (fields, dates) = (
-            column(&records, |row| &row.2.fields),
-            column(&records, |row| row.2.as_of),
-        );
+        let fields = column(&records, |row| &row.2.fields);
+        let dates = column(&records, |row| row.2.as_of);
         let record_values = [texts(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
         let lent = [&record_keys[..], &record_values].concat();
         self.execute(&put(PUT_RECORDS, OR_CHANGE_RECORDS), &lent)

@@ -58,7 +58,8 @@ impl<'a> Reader<'a> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
-        let (mut people, mut spent_bytes) = (Vec::new(), 0);
+        let mut people = Vec::new();
+        let mut spent_bytes = 0;
         while !self.unread.is_empty() && spent_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
             // The engine is told of more people than it reads in a step, so that it can fetch their
             // rows ahead.
@@ -80,7 +81,9 @@ impl<'a> Reader<'a> {
     }
 
     async fn list_stretch(&mut self) -> Result<(), Failure> {
-        let (mut people, mut after, mut is_last) = (Vec::new(), self.cursor, false);
+        let mut people = Vec::new();
+        let mut after = self.cursor;
+        let mut is_last = false;
         while !is_last && people.len() < STRETCH_MAX {
             let (more, cursor) = self
                 .node
@@ -90,13 +93,16 @@ impl<'a> Reader<'a> {
                     limit: LISTED_AT_ONCE,
                 })
                 .await?;
-            (after, is_last) = (cursor, more.len() < LISTED_AT_ONCE);
+            after = cursor;
+            is_last = more.len() < LISTED_AT_ONCE;
             people.extend(more);
         }
         people.sort_unstable();
         // Somebody may have moved on between two steps.
         people.dedup();
-        (self.unread, self.cursor, self.is_last) = (people.into(), after, is_last);
+        self.unread = people.into();
+        self.cursor = after;
+        self.is_last = is_last;
         Ok(())
     }
 }

@@ -86,7 +86,8 @@ async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJso
 }
 
 async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<MirrorJson> {
-    let (url, are_gone) = (DatabaseUrl(request.url), request.copies_are_gone);
+    let url = DatabaseUrl(request.url);
+    let are_gone = request.copies_are_gone;
     let left = api
         .to_its_end(|api| async move { super::set(&api, url, are_gone).await })
         .await?;

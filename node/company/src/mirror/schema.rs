@@ -55,7 +55,8 @@ pub(super) fn parts() -> Vec<(String, String)> {
             };
             format!("fields{arrow}'{0}' AS \"{0}\"", field.name)
         });
-        let (columns, kind) = (columns.join(", "), schema.kind.as_str());
+        let columns = columns.join(", ");
+        let kind = schema.kind.as_str();
         let query = format!(
             "SELECT customer, purpose, ends, {columns}, changed_at, person, grant_id, record
             FROM allod.readable WHERE kind = '{kind}'"

@@ -109,7 +109,8 @@ impl From<Fault> for Stop {
 /// another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     let following = async {
-        let (mut feed, mut pause) = (node.event_buffer.changes.feed(), RETRY);
+        let mut feed = node.event_buffer.changes.feed();
+        let mut pause = RETRY;
         loop {
             feed.mark_unchanged();
             let outcome = match node.shard {
@@ -198,7 +199,10 @@ async fn follow_company(
 async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
     loop {
         let mirror = node.engine.output(ReadMirror).await?;
-        let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else {
+        let Some(old) = &mirror.url else {
+            return Ok(mirror);
+        };
+        let Some(next) = &mirror.next else {
             return Ok(mirror);
         };
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
@@ -214,11 +218,10 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
     let Some(mut writer) = Writer::connect(node, health).await? else {
         return Ok(());
     };
-    let (mut reader, mut batch) = (
-        Reader::after(node, writer.progress.cursor),
-        Batch::default(),
-    );
-    let (mut beat_at, mut retry_at) = (Instant::now(), Instant::now());
+    let mut reader = Reader::after(node, writer.progress.cursor);
+    let mut batch = Batch::default();
+    let mut beat_at = Instant::now();
+    let mut retry_at = Instant::now();
     loop {
         // Retries come first, so that a full list of exceptions can empty again.
         if !writer.except.is_empty() && retry_at <= Instant::now() {
@@ -282,10 +285,8 @@ impl<'a> Writer<'a> {
             node,
         )
         .await?;
-        let (mut found, mut sent) = (
-            database.position().await?.unwrap_or(0),
-            health.sent.load(Ordering::Relaxed),
-        );
+        let mut found = database.position().await?.unwrap_or(0);
+        let mut sent = health.sent.load(Ordering::Relaxed);
         // All that a former writer committed beyond the confirmed cursor is written again from
         // there.
         let is_former =
@@ -391,7 +392,8 @@ impl<'a> Writer<'a> {
     /// Tries the people again who were passed over, each with what they lend now, for as long as
     /// one round lasts.
     async fn retry(&mut self) -> Result<(), Stop> {
-        let (end, fence) = (Instant::now() + ROUND, self.progress.fence);
+        let end = Instant::now() + ROUND;
+        let fence = self.progress.fence;
         for person in self.except.clone() {
             self.put(&rows_of(reader::read(self.node, vec![person]).await?))
                 .await?;

@@ -109,7 +109,8 @@ impl BoardSync {
     /// read to their end.
     pub fn has_lost(&self, wish: IntentId, category: Category) -> bool {
         let markets = Vec::from_iter(locked(&self.readings).keys().cloned());
-        let (is_current, boards) = (self.behind().is_empty(), self.boards());
+        let is_current = self.behind().is_empty();
+        let boards = self.boards();
         let is_followed = markets
             .iter()
             .flat_map(|url| boards.boards_at(url))
@@ -123,7 +124,8 @@ impl BoardSync {
             return true;
         };
         let mut allowance = reading.turn.lock().await;
-        let (mut unread, mut is_current) = (self.boards().boards_at(client.url()), true);
+        let mut unread = self.boards().boards_at(client.url());
+        let mut is_current = true;
         // Each board gets one page in turn, so that a long one holds up no other.
         while !unread.is_empty() && allowance.is_left(Instant::now()) {
             for board in std::mem::take(&mut unread) {
@@ -175,7 +177,8 @@ impl MarketSync {
 
 /// Follows the boards of one market. It never returns.
 pub async fn keep_following(api: &Api, client: &Client) {
-    let (following, mut round) = (api.kept::<BoardSync>(), None);
+    let following = api.kept::<BoardSync>();
+    let mut round = None;
     loop {
         following.boards().expire(now());
         let is_current = following.look(api, client).await;
@@ -200,7 +203,8 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
     if !works_at_markets(api) {
         return Ok(());
     }
-    let (following, ours) = (api.kept::<BoardSync>(), markets::ours::clients(api).await?);
+    let following = api.kept::<BoardSync>();
+    let ours = markets::ours::clients(api).await?;
     following.follow(&ours);
     following.boards().expire(now());
     let looks = ours.iter().map(|(_, client)| async {
@@ -260,7 +264,8 @@ mod tests {
 
     #[test]
     fn a_board_that_never_ends_is_read_slowly() {
-        let (mut allowance, start) = (PageRateLimit::default(), Instant::now());
+        let mut allowance = PageRateLimit::default();
+        let start = Instant::now();
         let mut pages_at = |now| {
             std::iter::from_fn(|| allowance.is_left(now).then(|| allowance.spend(now)))
                 .take(10_000)

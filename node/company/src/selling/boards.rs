@@ -157,7 +157,8 @@ impl Boards {
         if page.restarted {
             listed.clear(&mut self.heard);
         }
-        let (mut new, latest) = (Vec::new(), now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK));
+        let mut new = Vec::new();
+        let latest = now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK);
         for (id, wish) in wishes_of(page) {
             let need = &wish.need;
             let belongs = need.category == board.category && need.area.country() == board.country;

@@ -45,9 +45,12 @@ struct Waiting {
 
 /// Takes the choices at one market. It never returns.
 pub async fn keep_taking(api: &Api, client: &Client) {
-    let (secret, (found, arrivals)) = (own_box(api, client).await, mpsc::channel(1));
+    let secret = own_box(api, client).await;
+    let (found, arrivals) = mpsc::channel(1);
     let reading = async {
-        let (outbox, mut pause, mut renews) = (api.kept::<Outbox>(), RETRY_FIRST, false);
+        let outbox = api.kept::<Outbox>();
+        let mut pause = RETRY_FIRST;
+        let mut renews = false;
         let mut after = None;
         loop {
             let began = Instant::now();

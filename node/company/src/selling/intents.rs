@@ -176,13 +176,11 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     if sent.revision == Some(revision) {
         return Ok(sent);
     }
-    let (mut open, mut page) = (
-        Vec::new(),
-        Page {
-            limit: READ_AT_ONCE,
-            after: None,
-        },
-    );
+    let mut open = Vec::new();
+    let mut page = Page {
+        limit: READ_AT_ONCE,
+        after: None,
+    };
     loop {
         let listing = api.output(PeerWishes(page.clone())).await?;
         open.extend(listing.items.into_iter().map(
@@ -193,7 +191,8 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
                  quotes,
                  ..
              }| {
-                let (until, is_answered) = (need.until(), !quotes.is_empty());
+                let until = need.until();
+                let is_answered = !quotes.is_empty();
                 (
                     arrived,
                     WishSummary {
@@ -234,7 +233,8 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
 
 /// Counts the customers' wishes without a quote, and the wishes on boards.
 pub async fn counts(api: &Api) -> Result<(usize, usize), Failure> {
-    let (sent, now) = (sent(api).await?, now());
+    let sent = sent(api).await?;
+    let now = now();
     let unanswered = sent
         .wishes
         .values()
@@ -245,7 +245,8 @@ pub async fn counts(api: &Api) -> Result<(usize, usize), Failure> {
 
 /// One page of what is in memory. No market is asked.
 pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failure> {
-    let (following, sent) = (api.kept::<BoardSync>(), sent(api).await?);
+    let following = api.kept::<BoardSync>();
+    let sent = sent(api).await?;
     let (mut listing, shown) = select(&following, &sent, wanted)?;
     drop(sent);
     let mut open = Vec::new();
@@ -271,7 +272,9 @@ fn select(
     sent: &CustomerWishes,
     wanted: &IntentFilter,
 ) -> Result<(IntentsJson, PageIds), Failure> {
-    let (behind, after, now) = (following.behind(), wanted.after(sent.run)?, now());
+    let behind = following.behind();
+    let after = wanted.after(sent.run)?;
+    let now = now();
     let boards = following.boards();
     let of_customers = (sent.wishes.iter())
         .filter(|(_, brief)| {
@@ -446,7 +449,8 @@ pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>
             json.clauses = convert_all(&wish.terms);
             json.quotes = wish.quotes.iter().map(|id| id.long()).collect();
             json.terms = Some(wish.terms_code.unwrap_or_else(|| "own".to_owned()));
-            (json.peer, json.accepts_terms) = (Some(wish.peer), Some(wish.accepts_terms));
+            json.peer = Some(wish.peer);
+            json.accepts_terms = Some(wish.accepts_terms);
             wish.quotes_left
         } else {
             json.quotes = quotes

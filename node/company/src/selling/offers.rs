@@ -94,7 +94,8 @@ pub async fn quote(
         need,
         of_customer,
     } = intents::named(api, wish).await?;
-    let (category, takes_terms) = (need.category, request.takes_terms);
+    let category = need.category;
+    let takes_terms = request.takes_terms;
     let defaults = Defaults {
         category: Some(category),
         areas: vec![need.area],
@@ -178,10 +179,8 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
 /// A page of all offers and quotes, newest first.
 pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
     only_companies(api)?;
-    let (listing, followers) = (
-        api.output(List(page)).await?,
-        api.output(CountFollowers).await?,
-    );
+    let listing = api.output(List(page)).await?;
+    let followers = api.output(CountFollowers).await?;
     let roster = roster::knowing(api, choosers(&listing.items)).await?;
     let mut items = Vec::new();
     for view in listing.items {
@@ -200,14 +199,10 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
 /// What the company's screens begin with.
 pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     let (unanswered, on_boards) = intents::counts(api).await?;
-    let (standing, followers) = (
-        api.output(Standing).await?,
-        api.output(CountFollowers).await?,
-    );
-    let (markets, domain) = (
-        api.output(Markets::List).await?,
-        api.output(Ours::Show).await?,
-    );
+    let standing = api.output(Standing).await?;
+    let followers = api.output(CountFollowers).await?;
+    let markets = api.output(Markets::List).await?;
+    let domain = api.output(Ours::Show).await?;
     let roster = roster::knowing(api, choosers(&standing)).await?;
     Ok(SellingJson {
         standing: standing
@@ -281,10 +276,8 @@ fn describe(
         }
         .into(),
     };
-    let (is_owner, is_standing) = (
-        reader == Reader::Owner,
-        view.wish.is_none() && view.ended.is_none(),
-    );
+    let is_owner = reader == Reader::Owner;
+    let is_standing = view.wish.is_none() && view.ended.is_none();
     let named = view.chosen_by.iter().filter(|_| is_owner);
     OwnOfferJson {
         offer: view.id.long(),

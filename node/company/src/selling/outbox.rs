@@ -89,7 +89,8 @@ impl Outbox {
     }
 
     fn set_back(&self, key: (MarketUrl, Option<OfferId>), id: &'static str, most: Duration) {
-        let (mut retries, now) = (locked(&self.retries), Instant::now());
+        let mut retries = locked(&self.retries);
+        let now = Instant::now();
         let pause = retries
             .remove(&key)
             .map_or(RETRY_FIRST, |last| (last.pause * 2).min(most));
@@ -182,7 +183,8 @@ impl Outbox {
         own: Option<&BoxSecret>,
         all: Vec<Posting>,
     ) -> Option<Failure> {
-        let (market, mut refusal) = (client.url(), None);
+        let market = client.url();
+        let mut refusal = None;
         for posting in all {
             if self
                 .retry(posting.offer, market)
@@ -213,7 +215,8 @@ impl Outbox {
         posting: Posting,
         outcome: Result<(), MarketError>,
     ) -> Option<Failure> {
-        let (market, offer) = (posting.market.url.clone(), posting.offer);
+        let market = posting.market.url.clone();
+        let offer = posting.offer;
         let Err(error) = outcome else {
             locked(&self.retries)
                 .retain(|(at, of), _| *at != market || of.is_some_and(|of| of != offer));
@@ -301,10 +304,8 @@ fn is_final(to: &Target, error: &MarketError) -> bool {
 pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
     let api = api.clone();
     let posting = tokio::spawn(async move {
-        let (outbox, postings) = (
-            api.kept::<Outbox>(),
-            api.output(PostingsOf(offer)).await.ok()?,
-        );
+        let outbox = api.kept::<Outbox>();
+        let postings = api.output(PostingsOf(offer)).await.ok()?;
         let refusal = outbox.post_all(&api, postings).await;
         outbox.woken.send_replace(());
         refusal
@@ -316,13 +317,12 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
 pub async fn keep_posting(api: &Api) {
     let outbox = api.kept::<Outbox>();
     // Another shard may publish or withdraw an offer.
-    let (mut woken, mut shared) = (
-        outbox.woken.subscribe(),
-        api.event_buffer().changes.shared(),
-    );
+    let mut woken = outbox.woken.subscribe();
+    let mut shared = api.event_buffer().changes.shared();
     loop {
         woken.mark_unchanged();
-        let (began, mut after) = (Instant::now(), None);
+        let began = Instant::now();
+        let mut after = None;
         while let Ok((postings, next)) = api.output(Postings(after)).await {
             outbox.post_all(api, postings).await;
             after = next;

@@ -27,7 +27,8 @@ pub fn routes() -> Routes {
 
 async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
     intents::only_companies(&api)?;
-    let (is_offline, wanted) = (request.offline, IntentFilter::read(request)?);
+    let is_offline = request.offline;
+    let wanted = IntentFilter::read(request)?;
     if !is_offline && wanted.begins_with_markets() {
         board_sync::ask(&api).await?;
     }

@@ -65,7 +65,8 @@ pub(super) async fn invite_once(call: &Call) -> Outcome {
 }
 
 async fn chosen_once(call: &Call) -> Reply<u8> {
-    let (api, claim) = (&call.api, idempotency_key::claim(&call.head)?);
+    let api = &call.api;
+    let claim = idempotency_key::claim(&call.head)?;
     let noted = idempotency_key::of_shard(claim);
     let shard = match api.output(Find(noted)).await? {
         Found::Done {
@@ -87,7 +88,8 @@ async fn chosen_once(call: &Call) -> Reply<u8> {
 }
 
 fn by_emptiness(call: &Call) -> Vec<u8> {
-    let (mut members, up) = (call.shards.members(), call.shards.up());
+    let mut members = call.shards.members();
+    let up = call.shards.up();
     members
         .retain(|member| up.contains(&member.row.shard) || call.shards.is_here(member.row.shard));
     let recent = call.api.kept::<RecentInvitations>();

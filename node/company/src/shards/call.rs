@@ -99,12 +99,10 @@ impl Call {
     /// Another request by the same caller. This node's own handler can be given it only if the
     /// route is the same.
     pub fn with(&self, request: impl allod_api::Request) -> Self {
-        let (
-            mut call,
-            allod_api::Call {
-                method, url, body, ..
-            },
-        ) = (self.clone(), request.to_call());
+        let mut call = self.clone();
+        let allod_api::Call {
+            method, url, body, ..
+        } = request.to_call();
         call.head.method = method.parse().expect("a route names a method of HTTP");
         call.head.uri = url.as_str().parse().expect("a `Url` is escaped");
         let body = body.map(|body| body.to_string()).unwrap_or_default();
@@ -138,9 +136,10 @@ impl Call {
             .map(Bytes::from_owner)
             .unwrap_or_default();
         let mut request = Request::new(Body::from(body));
-        (*request.method_mut(), *request.uri_mut()) =
-            (self.head.method.clone(), self.head.uri.clone());
-        let (given, headers) = (&self.head.headers, request.headers_mut());
+        *request.method_mut() = self.head.method.clone();
+        *request.uri_mut() = self.head.uri.clone();
+        let given = &self.head.headers;
+        let headers = request.headers_mut();
         if self.is_part {
             headers.insert(ALONE, HeaderValue::from_static("true"));
         }
@@ -210,7 +209,8 @@ pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gath
                 .unwrap_or_else(|failure| Err(failure.into())),
         )
     };
-    let (mut answers, mut away) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
+    let mut away = Vec::new();
     for (shard, answer) in join_all(calls.into_iter().map(fetch)).await {
         match answer {
             Err(refused) if refused.response.status().is_server_error() => {

@@ -26,7 +26,8 @@ const LOOK_PAUSE: Duration = Duration::from_secs(1);
 /// Answers `GET /v1/feed`.
 pub(super) async fn read(call: &Call) -> Outcome {
     let FeedQuery { after, limit, wait } = FeedQuery::read(call.operation()?)?;
-    let (mut positions, until) = (after.unwrap_or_default(), Instant::now() + wait);
+    let mut positions = after.unwrap_or_default();
+    let until = Instant::now() + wait;
     loop {
         let (page, owing) = next_page(call, &mut positions, limit).await?;
         let looks_again = page.items.is_empty()
@@ -84,7 +85,8 @@ async fn next_page(
             pages(positions).await?
         }
     };
-    let (mut items, mut served) = (Vec::new(), Vec::new());
+    let mut items = Vec::new();
+    let mut served = Vec::new();
     for (shard, page) in answers {
         let position = positions
             .0

@@ -47,7 +47,8 @@ async fn first_that_knows(call: &Call, homes: Vec<u8>) -> Outcome {
         Refusal::NoPerson { id: String::new() }.id(),
         Refusal::NoSuchPairing {}.id(),
     ];
-    let (mut away, mut unknown) = (None, None);
+    let mut away = None;
+    let mut unknown = None;
     for shard in homes {
         let mut response = call.at(shard).await;
         if response.status() == StatusCode::NOT_FOUND {

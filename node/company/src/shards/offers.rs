@@ -65,14 +65,12 @@ pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> It
     let has_more = pages.iter().any(|page| page.next.is_some());
     let mut items = merged(pages.into_iter().flat_map(|page| page.items), is_whole);
     items.sort_by_key(|offer| Reverse(offer.issued_ms));
-    let (count, last) = (
-        items.len(),
-        items
-            .iter()
-            .take(limit)
-            .next_back()
-            .and_then(|offer| offer.issued_ms),
-    );
+    let count = items.len();
+    let last = items
+        .iter()
+        .take(limit)
+        .next_back()
+        .and_then(|offer| offer.issued_ms);
     items.retain(|offer| offer.issued_ms >= last);
     Items {
         next: last

@@ -24,7 +24,8 @@ pub const PATH: &str = "/key";
 
 /// The key that this header holds, according to the first writer that answers.
 pub async fn look_up(shards: &Arc<Shards>, authorization: &HeaderValue) -> Result<ApiKey, Failure> {
-    let (mut writers, mut away) = (shards.up(), None);
+    let mut writers = shards.up();
+    let mut away = None;
     if writers.is_empty() {
         // The call fails at once, and says why.
         writers.push(shards.own());

@@ -80,10 +80,8 @@ async fn dispatch(
         .routes
         .iter()
         .find(|route| route.is(method.as_str(), path.as_str()));
-    let (port, routing) = (
-        router.port,
-        route.map_or(Routing::Own, |route| route.routing),
-    );
+    let port = router.port;
+    let routing = route.map_or(Routing::Own, |route| route.routing);
     let missing = Missing::default();
     let other = router.named_shard(&mut request, &missing)?;
     if other.is_none()
@@ -97,7 +95,8 @@ async fn dispatch(
     }
     let (mut head, _) = request.into_parts();
     head.method = method;
-    let (api, shards) = (router.api.clone(), Arc::clone(&router.shards));
+    let api = router.api.clone();
+    let shards = Arc::clone(&router.shards);
     let call = Call {
         api,
         shards,
@@ -136,10 +135,8 @@ impl ShardRouter {
 }
 
 async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
-    let (own, is_passed_on) = (
-        call.shards.own(),
-        call.head.extensions.get::<FromShard>().is_some(),
-    );
+    let own = call.shards.own();
+    let is_passed_on = call.head.extensions.get::<FromShard>().is_some();
     // Any shard could make these changes, so all repetitions of one have to meet at the first.
     let is_for_any = matches!(
         routing,

@@ -43,7 +43,8 @@ const POSTING_LOOKS: usize = 10;
 const POSTING_PAUSE: Duration = Duration::from_millis(300);
 
 pub(super) async fn answer(call: &Call, subject: SellingSubject) -> Outcome {
-    let (own, all) = (call.shards.own(), &call.shards.numbers()?);
+    let own = call.shards.own();
+    let all = &call.shards.numbers()?;
     let others = &Vec::from_iter(all.iter().copied().filter(|shard| *shard != own));
     Ok(match subject {
         SellingSubject::Wishes => json(wishes(call, all).await?),
@@ -108,10 +109,8 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
     }
     let mut filter: ListIntents = call.operation()?;
     let page = page(filter.limit.take(), filter.after.take())?;
-    let (until, mut at) = (
-        Instant::now() + Duration::from_secs(wait),
-        Positions::read(page.after.as_deref()),
-    );
+    let until = Instant::now() + Duration::from_secs(wait);
+    let mut at = Positions::read(page.after.as_deref());
     loop {
         let listing = page_of_wishes(call, all, &filter, page.limit, &mut at).await?;
         if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= until {
@@ -132,7 +131,8 @@ async fn page_of_wishes(
     limit: usize,
     at: &mut Positions,
 ) -> Outcome<IntentsJson> {
-    let (mut all, mut has_more) = (IntentsJson::default(), false);
+    let mut all = IntentsJson::default();
+    let mut has_more = false;
     for &shard in shards {
         // A shard for which the page has no room is still asked how many it has.
         let room = limit.saturating_sub(all.items.len());
@@ -144,7 +144,8 @@ async fn page_of_wishes(
         let Some(page) = part::<IntentsJson>(&asked, shard).await? else {
             continue;
         };
-        (all.found, all.cut) = (all.found + page.found, all.cut || page.cut);
+        all.found = all.found + page.found;
+        all.cut = all.cut || page.cut;
         all.behind.extend(page.behind);
         if room == 0 {
             has_more |= !page.items.is_empty();

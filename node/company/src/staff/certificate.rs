@@ -28,7 +28,8 @@ const LASTS_DAYS: u32 = 820;
 /// Writes a new certificate for this host into the home, and returns its authority.
 pub fn make(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJson, Failure> {
     // A tablet's clock may be behind.
-    let (from, until) = (now.before(DAY), now.after(DAY * LASTS_DAYS));
+    let from = now.before(DAY);
+    let until = now.after(DAY * LASTS_DAYS);
     let (authority, own) = signed(host, [from, until]).map_err(|_| internal("certificate"))?;
     let path = home.join(FILE);
     replace_file(&path, own.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
@@ -50,10 +51,12 @@ fn signed(
     let params = |hosts: Vec<String>, name: String| {
         let mut params = CertificateParams::new(hosts)?;
         params.distinguished_name.push(DnType::CommonName, name);
-        (params.not_before, params.not_after) = (from, until);
+        params.not_before = from;
+        params.not_after = until;
         Ok::<_, rcgen::Error>(params)
     };
-    let (authority_key, key) = (KeyPair::generate()?, KeyPair::generate()?);
+    let authority_key = KeyPair::generate()?;
+    let key = KeyPair::generate()?;
     let mut authority = params(Vec::new(), format!("Allod {host}"))?;
     authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];

@@ -83,15 +83,14 @@ struct State {
 
 impl Choice {
     fn save(&self, home: &Path) -> Reply<()> {
-        let (path, text) = (home.join(FILE), serde_json::json!(self).to_string());
+        let path = home.join(FILE);
+        let text = serde_json::json!(self).to_string();
         replace_file(&path, text.as_bytes()).map_err(|error| Failure::io(&path, &error))
     }
 
     async fn bind(&self, home: &Path) -> Reply<Listener> {
-        let (address, file) = (
-            format!("{}:{}", self.host, self.port),
-            self.certificate.as_ref(),
-        );
+        let address = format!("{}:{}", self.host, self.port);
+        let file = self.certificate.as_ref();
         let file = file.map(|_| certificate::FILE.into());
         let settings = GatewaySettings {
             address: Some(address.clone()),
@@ -181,10 +180,8 @@ impl State {
             address: address.chars().take(128).collect(),
         };
         let (host, port) = address.rsplit_once(':').ok_or_else(bad)?;
-        let (port, name) = (
-            port.parse().map_err(|_| bad())?,
-            host.trim_matches(['[', ']']),
-        );
+        let port = port.parse().map_err(|_| bad())?;
+        let name = host.trim_matches(['[', ']']);
         // A certificate is for the one name that a browser is given.
         if name.is_empty()
             || !name.is_ascii()
@@ -198,7 +195,8 @@ impl State {
             HEXLOWER.encode(&*random)
         });
         self.stop().await;
-        let (home, is_same) = (api.home(), self.choice.host == host);
+        let home = api.home();
+        let is_same = self.choice.host == host;
         // The address is tried first, so that a mistake in it costs no tablet its trust.
         if let Err(error) = tokio::net::TcpListener::bind(&address).await {
             return Err(NodeRefusal::StaffPort {
@@ -317,7 +315,8 @@ async fn close_staff_page(api: Api, _: CloseStaffPage) -> Reply<StaffPageJson> {
 }
 
 async fn serve(listener: Listener, screens: Router, api: Api) {
-    let (limits, mut connections) = (ConnectionLimits::default(), JoinSet::new());
+    let limits = ConnectionLimits::default();
+    let mut connections = JoinSet::new();
     connections.spawn(listener.keep_reloading(&api, "employees", |_| ()));
     loop {
         match listener.accept().await {
@@ -337,7 +336,8 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
 }
 
 async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Router, api: Api) {
-    let (from, pace) = (accepted.from, Pace::default());
+    let from = accepted.from;
+    let pace = Pace::default();
     let is_proxied = accepted.is_plain();
     let slot = &Arc::new(limits.take(from));
     let answer = |mut request: Request<Incoming>| {

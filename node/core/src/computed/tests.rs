@@ -199,10 +199,8 @@ fn means(lines: &[&str]) -> Result<[Scalar; 2], Lack> {
             parts[0], parts[1], parts[2], parts[3]
         )
     };
-    let (books, month) = (
-        books("transaction", &Vec::from_iter(lines.iter().map(record))),
-        as_of(2026, 12),
-    );
+    let books = books("transaction", &Vec::from_iter(lines.iter().map(record)));
+    let month = as_of(2026, 12);
     let income = books.income.iter().map(|credit| (credit, credit.amount));
     Ok([
         monthly(&books, books.spending(), 250, &month)?,

@@ -118,7 +118,8 @@ fn exchange(
         .timeout_global(Some(within))
         .http_status_as_error(false);
     let response = agent.run(request.build())?;
-    let (status, mut bytes) = (response.status().as_u16(), Vec::new());
+    let status = response.status().as_u16();
+    let mut bytes = Vec::new();
     response
         .into_body()
         .into_reader()

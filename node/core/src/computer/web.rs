@@ -74,10 +74,8 @@ fn fetch(
     for _ in 0..=REDIRECTS_MAX {
         let response = agent.get(&uri).call()?;
         if !response.status().is_redirection() {
-            let (mut body, mut bytes) = (
-                response.into_body().into_reader().take(max_bytes + 1),
-                Vec::new(),
-            );
+            let mut body = response.into_body().into_reader().take(max_bytes + 1);
+            let mut bytes = Vec::new();
             body.read_to_end(&mut bytes)
                 .map_err(|_| WebError::Unreachable)?;
             return if bytes.len() as u64 > max_bytes {
@@ -236,10 +234,8 @@ mod tests {
                 expected
             );
         }
-        let (away, named) = (
-            format!("http://127.0.0.1:{port}/away"),
-            format!("http://localhost:{port}"),
-        );
+        let away = format!("http://127.0.0.1:{port}/away");
+        let named = format!("http://localhost:{port}");
         assert_eq!(
             get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await,
             Ok(b"hello".to_vec())

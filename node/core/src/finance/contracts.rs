@@ -75,7 +75,8 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
     });
     let mut found = Vec::new();
     for ((key, _), all) in named.into_group_map() {
-        let (said, latest) = (said(key), &all[all.len().saturating_sub(PAYMENTS_MAX)..]);
+        let said = said(key);
+        let latest = &all[all.len().saturating_sub(PAYMENTS_MAX)..];
         if said == Some(false) {
             continue;
         }
@@ -100,7 +101,8 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
 }
 
 fn contract(series: &Series<'_>) -> Option<Contract> {
-    let (last, (price, rise)) = (series.last(), series.price());
+    let last = series.last();
+    let (price, rise) = series.price();
     let payee = last.payee.as_ref()?;
     Some(Contract {
         key: payee.key.clone(),

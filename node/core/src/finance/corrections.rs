@@ -79,7 +79,8 @@ impl Said {
                     .cloned()
                     .collect();
                 self.parts.extend(new);
-                (self.name, self.is_removed) = (correction.name.clone(), false);
+                self.name = correction.name.clone();
+                self.is_removed = false;
             }
             Change::Rename(name) => {
                 (self.name, self.renamed) = (correction.name.clone(), Some(name.clone()))

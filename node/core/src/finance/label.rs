@@ -126,7 +126,9 @@ impl Word {
 }
 
 fn words(text: &str) -> Vec<Word> {
-    let (mut words, mut rest, mut before) = (Vec::new(), text, "");
+    let mut words = Vec::new();
+    let mut rest = text;
+    let mut before = "";
     let is_letter = |letter: char| {
         letter.is_alphanumeric() || unicode_normalization::char::is_combining_mark(letter)
     };
@@ -147,7 +149,8 @@ fn words(text: &str) -> Vec<Word> {
                 is_joined: before == "-",
             });
         }
-        (rest, before) = (next, gap);
+        rest = next;
+        before = gap;
     }
     words
 }
@@ -248,7 +251,8 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
 impl Label {
     /// Reads a movement's counterparty, description and type.
     pub(super) fn read(texts: &Texts<'_>, told: Option<Means>, owner: &Owner) -> Self {
-        let (lists, is_credit) = (&*LISTS, texts.is_credit);
+        let lists = &*LISTS;
+        let is_credit = texts.is_credit;
         let typed = texts
             .types
             .iter()

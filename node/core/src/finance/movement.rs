@@ -89,7 +89,8 @@ impl Movement {
 
     /// Whether the two may be in the same currency. A file often names none.
     pub(super) fn has_currency_of(&self, other: &Self) -> bool {
-        let (one, other) = (&self.payment.currency, &other.payment.currency);
+        let one = &self.payment.currency;
+        let other = &other.payment.currency;
         one == other || one.is_empty() || other.is_empty()
     }
 }

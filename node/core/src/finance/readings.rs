@@ -68,11 +68,15 @@ fn add_to(sums: &mut Vec<(Name, Decimal)>, source: Name, amount: Decimal) {
 impl Day {
     fn counted(mut self, meter: Name) -> Counted {
         self.intervals.sort_by_key(|(start, end, _)| (*start, -end));
-        let (mut sum, mut covered, mut reached) = (Decimal::ZERO, 0, i64::MIN);
+        let mut sum = Decimal::ZERO;
+        let mut covered = 0;
+        let mut reached = i64::MIN;
         self.intervals.retain(|(start, end, amount)| {
             let is_new = *start >= reached;
             if is_new {
-                (sum, covered, reached) = (sum + amount, covered + end - start, *end);
+                sum = sum + amount;
+                covered = covered + end - start;
+                reached = *end;
             }
             is_new
         });
@@ -197,20 +201,18 @@ impl Meters {
         if first > self.today {
             return;
         }
-        let (of, shares) = (
-            (group.to_owned(), unit.to_owned()),
-            if days > 1 { days } else { 0 },
-        );
-        let (made, is_new) = (
-            &mut self.made[usize::from(row.is_given())],
-            !self.series.contains_key(&of),
-        );
+        let of = (group.to_owned(), unit.to_owned());
+        let shares = if days > 1 { days } else { 0 };
+        let made = &mut self.made[usize::from(row.is_given())];
+        let is_new = !self.series.contains_key(&of);
         if made.shares + shares > SHARES_MAX || (is_new && made.series == SERIES_MAX) {
             self.skipped += 1;
             return;
         }
-        (made.shares, made.series) = (made.shares + shares, made.series + usize::from(is_new));
-        let (meter, source) = (self.name(row.label("meter")), self.name(&row.source));
+        made.shares = made.shares + shares;
+        made.series = made.series + usize::from(is_new);
+        let meter = self.name(row.label("meter"));
+        let source = self.name(&row.source);
         let series = self.series.entry(of).or_default();
         let on = |day: i64| shifted(first, day);
         let last = on(days.max(1) - 1).min(self.today);
@@ -218,7 +220,8 @@ impl Meters {
             .sources
             .entry(row.source.clone())
             .or_insert((first, last));
-        (*from, *to) = (first.min(*from), last.max(*to));
+        *from = first.min(*from);
+        *to = last.max(*to);
         if let Some((start, end)) = span.filter(|(start, end)| end - start < SHORT_DAY_SECONDS) {
             series
                 .days
@@ -314,7 +317,8 @@ mod tests {
 
     #[test]
     fn long_readings_make_only_so_much_and_a_gift_crowds_out_none_of_ones_own() {
-        let (mut meters, long) = (Meters::until(TODAY), "m".repeat(100_000));
+        let mut meters = Meters::until(TODAY);
+        let long = "m".repeat(100_000);
         let given = format!("{}a", allod_protocol::sharing::gift::ID_PREFIX);
         let bill = "from=2024-01-01T00:00:00Z,to=2026-03-01T00:00:00Z,amount=790";
         for number in 0..100 {

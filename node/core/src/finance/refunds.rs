@@ -117,19 +117,19 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         let mut rest = amount;
         for place in earlier {
             let taken = rest.min(left[place]);
-            (rest, left[place]) = (rest - taken, left[place] - taken);
+            rest = rest - taken;
+            left[place] = left[place] - taken;
         }
         let decisive = &all[if one.has_own_category { at } else { best }].payment;
-        let (payee, category, is_guessed) = (
-            all[best].payment.payee.clone(),
-            decisive.category,
-            decisive.is_guessed,
-        );
+        let payee = all[best].payment.payee.clone();
+        let category = decisive.category;
+        let is_guessed = decisive.is_guessed;
         all[at].payment.is_guessed = is_guessed;
         let currency = all[best].payment.currency.clone();
         let refund = &mut all[at];
-        (refund.role, refund.payment.payee, refund.payment.category) =
-            (Role::Refund, payee, category);
+        refund.role = Role::Refund;
+        refund.payment.payee = payee;
+        refund.payment.category = category;
         if refund.payment.currency.is_empty() {
             refund.payment.currency = currency;
         }

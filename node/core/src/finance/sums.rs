@@ -298,7 +298,9 @@ fn summed(
     parts: impl Iterator<Item = Sum>,
     group: fn(&Payment) -> &str,
 ) -> Vec<Sum> {
-    let (mut sums, mut known, mut month) = (Vec::new(), HashMap::new(), Date::MIN);
+    let mut sums = Vec::new();
+    let mut known = HashMap::new();
+    let mut month = Date::MIN;
     for part in parts {
         let payment = &payments[part.first as usize];
         if payment.day > month {
@@ -332,13 +334,15 @@ impl Books {
     /// The sums of what passes the filter, ordered by period, currency and group.
     #[must_use]
     pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
-        let (since, until) = (*filter.days.start(), *filter.days.end());
+        let since = *filter.days.start();
+        let until = *filter.days.end();
         let is_everybody = filter.payees.is_none() && filter.only.is_none();
         let is_monthly =
             step != Step::Day && is_everybody && since.day() == 1 && until == until.last_of_month();
         let mut totals = Totals::default();
         for &list in filter.flow.lists() {
-            let (payments, monthly) = (list.of(self), &self.sums.0[list as usize]);
+            let payments = list.of(self);
+            let monthly = &self.sums.0[list as usize];
             let mut add = |sum: Sum| {
                 let line = list.line(filter.flow, &payments[sum.first as usize], sum.amount);
                 if filter.admits(&line) {

@@ -164,7 +164,8 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
 
 /// Adds the fixed amounts to the energy of each month. Returns `None` on overflow.
 fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
-    let (once, monthly) = (price.once.millionths()?, price.monthly.millionths()?);
+    let once = price.once.millionths()?;
+    let monthly = price.monthly.millionths()?;
     let fixed = monthly.checked_mul(12)?.checked_add(once)?;
     // The fixed amounts and the energy, of which the fraction `times / over` is taken, in cents.
     let cents = |fixed: i128, energy: i128, times: i64, over: i64| {
@@ -199,10 +200,8 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
         times,
         over,
     )?;
-    let (once_cents, fixed_cents) = (
-        rounded(once, MILLIONTHS_A_CENT)?,
-        rounded(fixed, MILLIONTHS_A_CENT)?,
-    );
+    let once_cents = rounded(once, MILLIONTHS_A_CENT)?;
+    let fixed_cents = rounded(fixed, MILLIONTHS_A_CENT)?;
     Some(Cost {
         total: Amount {
             cents: total,

@@ -48,7 +48,8 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         first_days.entry(one.ledger).or_insert(one.payment.day);
     }
     for at in repayments {
-        let (debit, arrival) = (&all[at], arrivals.get(&at));
+        let debit = &all[at];
+        let arrival = arrivals.get(&at);
         let is_it = |card: &Card| {
             arrival == Some(&card.ledger) || !card.marks.is_disjoint(&debit.label.marks)
         };
@@ -56,7 +57,8 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             .iter_mut()
             .filter(|card| card.may_be_repaid_by(debit))
             .sorted_by_cached_key(|card| !is_it(card));
-        let (day, amount) = (debit.payment.day, debit.payment.amount);
+        let day = debit.payment.day;
+        let amount = debit.payment.amount;
         let is_repaid = fitting.any(|card| {
             let is_known = is_it(card);
             card.take_period(day, amount, is_known)
@@ -124,7 +126,8 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
         } else {
             Role::Own
         };
-        (all[at].role, all[credit].role) = (role, role);
+        all[at].role = role;
+        all[credit].role = role;
         arrivals.insert(at, all[credit].ledger);
     }
     arrivals
@@ -136,7 +139,8 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     if debit.ledger == credit.ledger || !debit.has_currency_of(credit) {
         return false;
     }
-    let (out, back) = (&debit.label, &credit.label);
+    let out = &debit.label;
+    let back = &credit.label;
     if out.is_wallet && back.is_wallet {
         return true;
     }
@@ -281,10 +285,8 @@ impl Card {
             .map(|(day, owed)| (*day, *owed))
             .collect();
         let is_whole = |first: Date, last: Date| {
-            let (before, after) = (
-                self.open.range(..first).next_back(),
-                self.open.range(shifted(last, 1)..).next(),
-            );
+            let before = self.open.range(..first).next_back();
+            let after = self.open.range(shifted(last, 1)..).next();
             before
                 .zip(after)
                 .is_none_or(|((before, _), (after, _))| days_between(*before, *after) > PERIOD_MIN)
@@ -310,7 +312,8 @@ impl Card {
     /// Marks the oldest open payments as repaid, for a partial repayment. The card's rows must span
     /// the month before it.
     fn take_oldest(&mut self, day: Date, mut amount: Decimal) -> bool {
-        let (month_before, window) = (shifted(day, -30), shifted(day, -2 * PERIOD_MAX)..=day);
+        let month_before = shifted(day, -30);
+        let window = shifted(day, -2 * PERIOD_MAX)..=day;
         let spans = self.open.range(..=month_before).next().is_some()
             && self.open.range(month_before..).next().is_some();
         if !spans
@@ -325,7 +328,8 @@ impl Card {
         }
         for (_, owed) in self.open.range_mut(window) {
             let taken = amount.min(*owed);
-            (amount, *owed) = (amount - taken, *owed - taken);
+            amount = amount - taken;
+            *owed = *owed - taken;
         }
         true
     }

@@ -116,7 +116,8 @@ impl Index {
     /// word.
     #[must_use]
     pub fn customers_with(&self, words: &[String]) -> HashMap<RelationshipId, u64> {
-        let (sought, mut found) = (Sought::new(words), HashMap::new());
+        let sought = Sought::new(words);
+        let mut found = HashMap::new();
         for (customer, record) in self
             .contacts()
             .filter_map(|record| Some((record.customer()?, record)))

@@ -91,8 +91,11 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
             .flat_map(RelationshipId::as_bytes),
     );
     put_text(record.id, into);
-    let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
-    let (is_given, mut has_start) = (record.id.starts_with(ID_PREFIX), false);
+    let mut origin = None;
+    let mut best_name = NAMES.len();
+    let mut written = String::new();
+    let is_given = record.id.starts_with(ID_PREFIX);
+    let mut has_start = false;
     for field in record
         .fields
         .iter()
@@ -389,7 +392,8 @@ impl<'a> Iterator for Fields<'a> {
 
 #[inline]
 fn take_text<'a>(rest: &mut &'a [u8]) -> Option<&'a [u8]> {
-    let (mut length, mut shift) = (0, 0);
+    let mut length = 0;
+    let mut shift = 0;
     loop {
         let byte = *rest.split_off_first()?;
         length |= usize::from(byte & 127) << shift;

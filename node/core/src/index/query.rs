@@ -177,7 +177,8 @@ impl Query {
                 | AuthAction::Recursive => Authorization::Allow,
                 _ => Authorization::Deny,
             }))?;
-        let (began, most) = (Instant::now(), resident_bytes() + MEMORY_MAX_BYTES);
+        let began = Instant::now();
+        let most = resident_bytes() + MEMORY_MAX_BYTES;
         let mut next_look = Duration::ZERO;
         let is_too_much = move || {
             let spent = began.elapsed();
@@ -202,7 +203,10 @@ impl Query {
                 name.to_owned()
             });
         }
-        let (mut rows, mut items, mut seen, mut bytes) = (statement.query([])?, Vec::new(), 0, 0);
+        let mut rows = statement.query([])?;
+        let mut items = Vec::new();
+        let mut seen = 0;
+        let mut bytes = 0;
         while let Some(row) = rows.next()? {
             seen += 1;
             if seen <= skip {

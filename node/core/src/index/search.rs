@@ -68,7 +68,8 @@ impl Index {
         let Some(words) = Words::of(text, usize::MAX) else {
             return Vec::new();
         };
-        let (mut best, mut met) = (BTreeMap::new(), 0);
+        let mut best = BTreeMap::new();
+        let mut met = 0;
         // The rank that a hit must beat, once there are enough.
         let mut bar: Option<Rank> = None;
         for (its_kind, table) in self

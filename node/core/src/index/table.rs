@@ -36,7 +36,8 @@ impl RecordPage {
     fn records(&self) -> impl Iterator<Item = (usize, Record<'_>)> {
         let mut next = 0;
         std::iter::from_fn(move || {
-            let (start, record) = (next, Record::first(&self.0[next..])?);
+            let start = next;
+            let record = Record::first(&self.0[next..])?;
             next += record.bytes().len();
             Some((start, record))
         })
@@ -76,7 +77,8 @@ impl Pages {
             let lower = &mut buffer[..page.0.len()];
             lower.copy_from_slice(&page.0);
             lower.make_ascii_lowercase();
-            let (mut records, mut from) = (page.records(), 0);
+            let mut records = page.records();
+            let mut from = 0;
             while let Some(hit) = finder.find(&lower[from..]).map(|at| from + at)
                 && let Some((start, record)) =
                     records.find(|(start, record)| hit < start + record.bytes().len())
@@ -104,7 +106,8 @@ impl Pages {
                 .then_with(|| one.1.id().cmp(other.1.id()))
         });
         // One row is filled again and again, so that no cell costs an allocation.
-        let (mut row, mut spare) = (Row::default(), Vec::new());
+        let mut row = Row::default();
+        let mut spare = Vec::new();
         let fill = |text: &mut String, bytes| {
             text.clear();
             text.push_str(as_str(bytes));
@@ -158,7 +161,8 @@ pub(super) struct Table {
 impl Table {
     /// Adds a record whose id the table does not have.
     pub(super) fn insert(&mut self, record: Record<'_>) {
-        let (pages, bytes) = (&mut self.pages.0, record.bytes());
+        let pages = &mut self.pages.0;
+        let bytes = record.bytes();
         match pages.get_mut(self.open) {
             Some(page) if page.0.capacity() - page.0.len() >= bytes.len() => {
                 Arc::make_mut(page).0.extend_from_slice(bytes);
@@ -196,7 +200,8 @@ impl Table {
         let Some((number, start, record)) = self.find(id) else {
             return;
         };
-        let (length, giver) = (record.bytes().len(), record.giver());
+        let length = record.bytes().len();
+        let giver = record.giver();
         let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;
         let end = page.len() - length;
         page.copy_within(start + length.., start);

@@ -114,13 +114,12 @@ fn whole_words_come_first_then_short_texts_and_dated_records_newest_first() {
 
 #[test]
 fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
-    let (mut index, mut model) = (Index::new(""), BTreeMap::new());
+    let mut index = Index::new("");
+    let mut model = BTreeMap::new();
     for step in 0..6_000_usize {
         let number = step.wrapping_mul(2_654_435_761) % 1_009;
-        let (path, day) = (
-            format!("note/{number}"),
-            format!("{}-01-01", 1_000 + number),
-        );
+        let path = format!("note/{number}");
+        let day = format!("{}-01-01", 1_000 + number);
         let text = format!(
             "word{step} {}",
             "x".repeat(if step % 499 == 0 { 40_000 } else { step % 300 })
@@ -264,10 +263,8 @@ fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
         ),
         ("contact/me", &[("name", "Cave Bernard")]),
     ]);
-    let (zoe, hers) = (
-        RelationshipId::from_bytes([7; 16]),
-        [("name", "Zoé Bernard"), ("customer_number", "17")],
-    );
+    let zoe = RelationshipId::from_bytes([7; 16]);
+    let hers = [("name", "Zoé Bernard"), ("customer_number", "17")];
     index.put(&Scanned {
         is_linked: true,
         customer: Some(zoe),
@@ -371,7 +368,8 @@ fn a_gift_that_is_removed_gives_its_room_back() {
 
 #[test]
 fn a_little_free_room_does_not_make_a_refill_worth_it() {
-    let (mut index, long) = (Index::new(""), "x".repeat(1_000));
+    let mut index = Index::new("");
+    let long = "x".repeat(1_000);
     let mut paths = Vec::new();
     while !index.is_over_budget() {
         paths.push(format!("note/given-{}", paths.len()));
@@ -390,7 +388,8 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
 
 #[test]
 fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
-    let (mut index, long) = (Index::new(""), "\u{1}".repeat(TEXT_MAX_BYTES * 2));
+    let mut index = Index::new("");
+    let long = "\u{1}".repeat(TEXT_MAX_BYTES * 2);
     for number in 0..5_000 {
         index.put(&waiting(record(
             &format!("note/given-{number}"),
@@ -413,7 +412,8 @@ fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
 
 #[test]
 fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
-    let (mut index, long) = (Index::new(""), "junk ".repeat(13_000));
+    let mut index = Index::new("");
+    let long = "junk ".repeat(13_000);
     let junk = |number: usize| format!("document/{number}");
     for number in 0..500 {
         index.put(&record(
@@ -441,7 +441,8 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
 
 #[test]
 fn a_huge_answer_takes_bounded_room_and_its_short_values_still_count() {
-    let (mut index, long) = (Index::new(""), "a".repeat(250_000));
+    let mut index = Index::new("");
+    let long = "a".repeat(250_000);
     for number in 0..300 {
         index.put(&record(
             &format!("note/given-{number}"),

@@ -83,7 +83,8 @@ impl Words {
 
 /// The best fit of a folded word in a searched text.
 pub(super) fn fit(word: &[u8], text: &[u8]) -> Option<Fit> {
-    let (first, last_start) = (*word.first()?, text.len().checked_sub(word.len())?);
+    let first = *word.first()?;
+    let last_start = text.len().checked_sub(word.len())?;
     let mut best = None;
     for start in memchr::memchr2_iter(first, first.to_ascii_uppercase(), &text[..=last_start]) {
         let end = start + word.len();

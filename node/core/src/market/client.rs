@@ -114,11 +114,9 @@ impl Client {
         access: &MarketAccess,
         lease: Lease,
     ) -> Self {
-        let (last, limit, posts) = (
-            Mutex::default(),
-            Mutex::default(),
-            Semaphore::new(POSTS_AT_ONCE),
-        );
+        let last = Mutex::default();
+        let limit = Mutex::default();
+        let posts = Semaphore::new(POSTS_AT_ONCE);
         let connection = route(access, environment).and_then(|route| environment.connect(route));
         Self(Arc::new(Shared {
             access: access.clone(),

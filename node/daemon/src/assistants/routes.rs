@@ -43,7 +43,8 @@ async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
-    let (home, seen) = (api.home(), api.kept::<Seen>());
+    let home = api.home();
+    let seen = api.kept::<Seen>();
     let command = std::env::current_exe()
         .map_or_else(|_| "allod".to_owned(), |path| path.display().to_string());
     let json = |(agent, peer, since): (agent::Agent, String, _)| AgentJson {
@@ -140,7 +141,8 @@ async fn agent_add(
     proved: Option<Extension<Proved>>,
     request: AddAgent,
 ) -> Reply<AgentJson> {
-    let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
+    let node = api.node();
+    let name = request.name.trim().nfc().collect::<String>();
     if node.vault_file.read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
     }

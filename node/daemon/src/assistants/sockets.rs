@@ -29,7 +29,8 @@ struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
 /// Opens the sockets now, and keeps them in line with the assistants until the node stops.
 pub fn start(api: Api) {
-    let (mut agents, stopping) = (api.node().gate.agents.subscribe(), api.stopping());
+    let mut agents = api.node().gate.agents.subscribe();
+    let stopping = api.stopping();
     let look = move || {
         if let Err(failure) = update(&api) {
             tracing::warn!(id = failure.id, "an assistant's socket can't be opened");
@@ -48,7 +49,8 @@ pub fn start(api: Api) {
 
 /// Opens missing sockets, and removes those that belong to no assistant.
 pub fn update(api: &Api) -> Result<(), Failure> {
-    let (home, served) = (&api.node().home, api.kept::<Served>());
+    let home = &api.node().home;
+    let served = api.kept::<Served>();
     let mut served = locked(&served.0);
     let agents = api.node().gate.agents.borrow().clone();
     served
@@ -65,10 +67,8 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.short());
         create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;
-        let (socket, tools) = (
-            Socket::bind(&socket_path(home, id))?,
-            crate::assistants::tools::router(api.clone(), id),
-        );
+        let socket = Socket::bind(&socket_path(home, id))?;
+        let tools = crate::assistants::tools::router(api.clone(), id);
         let pace = Pace {
             connections_max: CONNECTIONS_MAX,
             file_max_bytes: 0,

@@ -49,7 +49,8 @@ pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Val
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
-    let (books, locale) = (books::books(api).await?, preferences::of(api).locale());
+    let books = books::books(api).await?;
+    let locale = preferences::of(api).locale();
     Ok(wanted
         .into_iter()
         .map(|(path, summary)| (path, Value::text(text(&locale, &books, summary))))

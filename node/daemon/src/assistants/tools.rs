@@ -155,7 +155,8 @@ impl Caller {
     }
 
     async fn ask(&self, ask: Ask) -> Result<ToolAnswer, Denied> {
-        let (now, reason) = (self.api.now(), visible(&ask.reason).trim().to_owned());
+        let now = self.api.now();
+        let reason = visible(&ask.reason).trim().to_owned();
         let span = ask
             .minutes
             .map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
@@ -182,10 +183,8 @@ impl Caller {
         {
             return Err(TOO_MANY);
         }
-        let (summaries, turn) = (
-            summary::texts(&self.api, &paths).await?,
-            self.api.kept::<summary::SweepLock>(),
-        );
+        let summaries = summary::texts(&self.api, &paths).await?;
+        let turn = self.api.kept::<summary::SweepLock>();
         let _turn = turn.0.lock().await;
         if !summaries.is_empty() {
             self.api.run(Renew(summaries)).await?;
@@ -224,7 +223,8 @@ impl Caller {
     }
 
     async fn read(&self, read: Read) -> Result<ToolAnswer, Denied> {
-        let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
+        let mut paths = paths(&read.fields)?;
+        let (asks, loans) = self.run(Borrowed).await?;
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
         // Fields that are not lent go first, so the engine refuses them before any other field
         // counts as read.

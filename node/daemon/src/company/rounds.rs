@@ -42,10 +42,8 @@ struct Rounds<'a> {
 
 /// It never returns.
 pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
-    let (mut asked, mut changed) = (
-        company.asked.subscribe(),
-        node.event_buffer.changes.shared(),
-    );
+    let mut asked = company.asked.subscribe();
+    let mut changed = node.event_buffer.changes.shared();
     let known = loop {
         match join(node, shard.number()).await {
             Ok(known) => break known,
@@ -100,7 +98,8 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
 
 async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
     while !node.engine.output(Join(shard)).await? {}
-    let (mut known, mut after) = (Known::new(), None);
+    let mut known = Known::new();
+    let mut after = None;
     loop {
         let page = node.engine.output(Versions(after)).await?;
         let Some((last, _)) = page.last() else {
@@ -166,7 +165,8 @@ impl Rounds<'_> {
     /// Hands the rows that we don't know to the engine. If the table went back, it compares all of
     /// them.
     async fn adopt(&mut self, went_back: bool) -> Result<(), Failure> {
-        let (database, known) = (Arc::clone(self.shard.database()), self.known.clone());
+        let database = Arc::clone(self.shard.database());
+        let known = self.known.clone();
         let (known, items) = blocking(move || Ok(read(&database, known, went_back)?)).await?;
         if went_back {
             tracing::warn!(
@@ -190,7 +190,8 @@ impl Rounds<'_> {
                 "shared rows need a newer program, or clash with a record of this shard"
             );
         }
-        (self.version, self.known) = (known.values().sum(), known);
+        self.version = known.values().sum();
+        self.known = known;
         Ok(())
     }
 
@@ -207,7 +208,8 @@ impl Rounds<'_> {
             Ok((items, are_written))
         })
         .await?;
-        let (mut written, mut versions) = (Vec::new(), Vec::new());
+        let mut written = Vec::new();
+        let mut versions = Vec::new();
         for (item, is_written) in items.into_iter().zip(&are_written) {
             let version = item.version + i64::from(*is_written);
             versions.push((item.name.clone(), version));

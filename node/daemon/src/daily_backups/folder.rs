@@ -171,10 +171,8 @@ mod tests {
     #[test]
     fn no_other_file_is_touched() {
         let place = tempfile::tempdir().unwrap();
-        let (ours, theirs) = (
-            with_backups(place.path(), 1, [0, 9]),
-            with_backups(place.path(), 2, [0, 1]),
-        );
+        let ours = with_backups(place.path(), 1, [0, 9]);
+        let theirs = with_backups(place.path(), 2, [0, 1]);
         let own = ["allod-2020-01-01.backup", "allod-keep-00000001.backup"]
             .map(|name| place.path().join(name));
         own.iter().for_each(|file| fs::write(file, "").unwrap());

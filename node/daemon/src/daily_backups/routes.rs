@@ -62,10 +62,8 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
             Ok(all) => shown.files = all.into_iter().map(file).collect(),
             Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
         }
-        (shown.folder, shown.keep) = (
-            Some(folder.path.display().to_string()),
-            Some(folder.keep_days),
-        );
+        shown.folder = Some(folder.path.display().to_string());
+        shown.keep = Some(folder.keep_days);
         shown.same_disk = disk::is_same(&folder.path, &home);
         Ok(shown)
     };
@@ -142,7 +140,8 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
         return Err(refused("inside"));
     }
     let choose = |own: Api| async move {
-        let (api, work) = (&own, own.kept::<Work>());
+        let api = &own;
+        let work = own.kept::<Work>();
         let _turn = work.turn.lock().await;
         let former = api.row::<Schedule>().await?;
         // The mark stays, so that a folder that is chosen again is pruned of its older backups.
@@ -155,7 +154,8 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
         let at = schedule::save(api, &folder)
             .await
             .inspect_err(|_| schedule::remember(api, None))?;
-        let (file, mark) = (schedule::mark_file(api), folder.mark.to_be_bytes());
+        let file = schedule::mark_file(api);
+        let mark = folder.mark.to_be_bytes();
         blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error)))
             .await?;
         let chosen = Schedule {

@@ -157,7 +157,8 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
 /// Saves a backup of this moment, and returns its time.
 pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
     let _permit = permit(api)?;
-    let (made, home) = (api.node().backup().await, api.home().to_owned());
+    let made = api.node().backup().await;
+    let home = api.home().to_owned();
     let made = made.inspect_err(|_| remember(api, Some("failed")))?;
     let at = made.about.at;
     in_folder(api, folder, move |folder| {
@@ -183,10 +184,8 @@ pub async fn in_folder<T: Send + 'static>(
         _ => "failed",
     });
     remember(api, why);
-    let (folder, why) = (
-        folder.path.display().to_string(),
-        why.unwrap_or_default().to_owned(),
-    );
+    let folder = folder.path.display().to_string();
+    let why = why.unwrap_or_default().to_owned();
     done.map_err(|_| NodeRefusal::BackupFolder { folder, why }.into())
 }
 

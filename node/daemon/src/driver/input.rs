@@ -177,7 +177,8 @@ mod tests {
 
     #[test]
     fn an_idle_node_looks_at_its_clocks_twice_a_minute() {
-        let (hour, second) = (Duration::from_secs(3_600), Duration::from_secs(1));
+        let hour = Duration::from_secs(3_600);
+        let second = Duration::from_secs(1);
         for (wake_in, sleep) in [
             (None, 30 * second),
             (Some(hour), 30 * second),

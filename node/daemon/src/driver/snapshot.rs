@@ -109,11 +109,9 @@ impl Running {
         let Some(machine) = &mut self.machine else {
             return Ok(Err(Refusal::Locked {}.into()));
         };
-        let (at, records, peers) = (
-            self.driver.clock.now().wall,
-            counts.records,
-            counts.peers_paired,
-        );
+        let at = self.driver.clock.now().wall;
+        let records = counts.records;
+        let peers = counts.peers_paired;
         let about = About {
             at,
             records,

@@ -537,7 +537,8 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
         *rig.store.fault.lock().unwrap() = Some(fault);
         // The first step waits for this lock, and an order that is no command ends its batch.
         let held = rig.script.write_bytes.lock().unwrap();
-        let ((first, handled), (second, behind)) = (oneshot::channel(), oneshot::channel());
+        let (first, handled) = oneshot::channel();
+        let (second, behind) = oneshot::channel();
         rig.engine
             .orders
             .try_send(Order::Command {

@@ -52,7 +52,9 @@ enum Party {
 
 impl<E> Turns<E> {
     pub(super) fn new() -> Self {
-        let (queues, origins, served_until) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let queues = BTreeMap::new();
+        let origins = BTreeMap::new();
+        let served_until = BTreeMap::new();
         Self {
             queues,
             origins,
@@ -69,7 +71,8 @@ impl<E> Turns<E> {
     }
 
     pub(super) fn push(&mut self, arrival: Arrival, event: E) {
-        (self.arrivals, self.waiting) = (self.arrivals + 1, self.waiting + 1);
+        self.arrivals = self.arrivals + 1;
+        self.waiting = self.waiting + 1;
         self.waiting_bytes += arrival.size_bytes;
         let queue = self.queues.entry(arrival.lane).or_insert(Queue {
             events: VecDeque::new(),
@@ -108,7 +111,8 @@ impl<E> Turns<E> {
         if queue.events.is_empty() {
             self.queues.remove(&lane);
         }
-        (self.virtual_now, self.waiting) = (start, self.waiting - 1);
+        self.virtual_now = start;
+        self.waiting = self.waiting - 1;
         self.waiting_bytes -= arrival.size_bytes;
         Some(event)
     }

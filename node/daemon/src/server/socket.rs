@@ -115,7 +115,8 @@ pub async fn serve(
     mut stopping: watch::Receiver<bool>,
 ) {
     let mut connections = JoinSet::new();
-    let (mut kept_out, mut foreign) = (LogLimiter::default(), LogLimiter::default());
+    let mut kept_out = LogLimiter::default();
+    let mut foreign = LogLimiter::default();
     loop {
         let accepted = tokio::select! {
             accepted = socket.listener.accept(), if connections.len() < pace.connections_max => accepted,

@@ -112,7 +112,8 @@ pub(super) fn card(record: &Json) -> String {
         }
     }
     if record["fields"]["photo"]["type"] == "bytes" {
-        let (photo, media_type) = (card.take("photo"), card.take("photo.media_type"));
+        let photo = card.take("photo");
+        let media_type = card.take("photo.media_type");
         let format = media_type
             .strip_prefix("image/")
             .map(|format| format!(";TYPE={}", token(format)));
@@ -149,11 +150,9 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
         .and_then(|zone| zone.name());
     let zone = name.and_then(|name| Some((TimeZone::get(&name).ok()?, format!(";TZID={name}"))));
     let mut time = |moment: &str, day: &str| {
-        let (at, floating, day) = (
-            event.take(moment),
-            event.take(&format!("{moment}_text")),
-            event.take(day),
-        );
+        let at = event.take(moment);
+        let floating = event.take(&format!("{moment}_text"));
+        let day = event.take(day);
         match (at.parse::<Timestamp>(), &zone) {
             (Ok(at), Some((zone, _))) => zone.to_datetime(at).strftime("%Y%m%dT%H%M%S").to_string(),
             (Ok(at), None) => at.strftime("%Y%m%dT%H%M%SZ").to_string(),

@@ -57,8 +57,9 @@ impl UnpackBudget {
     /// size is not trusted.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
         let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
-        let (mut file, mut bytes, mut mail) =
-            (file.take(self.all.saturating_add(1)), Vec::new(), None);
+        let mut file = file.take(self.all.saturating_add(1));
+        let mut bytes = Vec::new();
+        let mut mail = None;
         let left_out = match unreadable(&mut file, &name, &mut bytes) {
             Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
                 Ok(_) if file.limit() == 0 => LooksLike::TooLarge,

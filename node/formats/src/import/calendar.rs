@@ -51,7 +51,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let mut entries = Entries::of(bytes, "event", &["title", "from"]);
     // The current event, and the nesting depth inside it (alarms are nested).
     let mut open: Option<(Event, usize)> = None;
-    let (lines, mut events) = (unfolded(bytes), Vec::new());
+    let lines = unfolded(bytes);
+    let mut events = Vec::new();
     let zones = Zones::of(&lines);
     for (line, text) in lines {
         let Some(property) = Property::parse(&text) else {
@@ -237,7 +238,8 @@ impl<'l> Property<'l> {
     /// Adds the property to an event. A time with an unknown zone is kept as text, and reported as
     /// an error.
     fn add_to(&self, entry: &mut Entry, zones: &Zones) -> Result<(), Reason> {
-        let (day, is_whole_day) = (compact_day(self.value), !self.value.contains('T'));
+        let day = compact_day(self.value);
+        let is_whole_day = !self.value.contains('T');
         if self.name == "DTSTART" {
             entry.day("date", day);
         }

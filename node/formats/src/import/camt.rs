@@ -24,10 +24,12 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let (mut entries, mut overlaps) = (Entries::of_payments(bytes), Overlaps::default());
+    let mut entries = Entries::of_payments(bytes);
+    let mut overlaps = Overlaps::default();
     let statements = document.root().all(&["Stmt", "Rpt", "Ntfctn"]);
     for (number, statement) in (0..).zip(&statements) {
-        let (account, balances) = (statement.text("Acct/Id"), statement.all(&["Bal"]));
+        let account = statement.text("Acct/Id");
+        let balances = statement.all(&["Bal"]);
         let balance = |codes: &[&str]| {
             balances
                 .iter()
@@ -104,7 +106,8 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     } else {
         codes.as_str()
     };
-    let (direction, currency) = (part.text("CdtDbtInd"), part.first("Amt").attribute("Ccy"));
+    let direction = part.text("CdtDbtInd");
+    let currency = part.first("Amt").attribute("Ccy");
     let is_reversal = matches!(part.text("RvslInd"), "true" | "1");
     let mut entry = Entry::on(part.line());
     entry
@@ -161,10 +164,8 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
             .into_iter()
             .find(|size| !size.own_text().is_empty())
             .unwrap_or_default();
-        let (field, other) = (
-            |name: &str| format!("split_{number}.{name}"),
-            other(direction),
-        );
+        let field = |name: &str| format!("split_{number}.{name}");
+        let other = other(direction);
         entry
             .number(&field("amount"), signed(size.own_text(), direction))
             .text(

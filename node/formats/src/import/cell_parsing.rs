@@ -374,7 +374,8 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     let separates = |letter: char| {
         letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º')
     };
-    let (mut month_named, mut numbers) = (None, [""; 2]);
+    let mut month_named = None;
+    let mut numbers = [""; 2];
     let mut rest = text.trim_matches(separates);
     while let Some(letter) = rest.chars().next() {
         let is_digit = letter.is_ascii_digit();
@@ -561,7 +562,9 @@ pub(super) fn is_compact_day(text: &str) -> bool {
 /// Whether dates such as `26-03-14` look as if the year came first: the last number changes more
 /// than the first.
 pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
-    let (mut firsts, mut lasts, mut is_later) = (BTreeSet::new(), BTreeSet::new(), true);
+    let mut firsts = BTreeSet::new();
+    let mut lasts = BTreeSet::new();
+    let mut is_later = true;
     for cell in cells {
         let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
         let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else {
@@ -641,7 +644,8 @@ pub(super) fn instant(text: &str) -> Option<Moment> {
         .get(19..)?
         .find(|letter: char| !letter.is_ascii_digit() && letter != '.')?
         + 19;
-    let (clock, zone) = (text.get(..zone_at)?, text.get(zone_at..)?.trim());
+    let clock = text.get(..zone_at)?;
+    let zone = text.get(zone_at..)?.trim();
     let zone = match zone.as_bytes() {
         b"UTC" | b"GMT" => "Z".to_owned(),
         [b'+' | b'-', digits @ ..] if digits.len() == 4 && digits.is_ascii() => {

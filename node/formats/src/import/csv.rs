@@ -181,7 +181,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     }
     let mut columns = Columns::new(&titles, width.min(COLUMNS_MAX));
     let known = Known::of(by_titles.as_ref());
-    let (mut count, mut sample) = (0, Vec::new());
+    let mut count = 0;
+    let mut sample = Vec::new();
     for row in rows().skip(begin) {
         if at.is_some() && known.is_header(&row.cells) && !row.cells.iter().eq(&titles) {
             let last_line = first_line - 1 + text.lines().count() as u64;
@@ -245,7 +246,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             },
         );
     }
-    let (mut drafts, mut is_first) = (RowDrafts::default(), at.is_some());
+    let mut drafts = RowDrafts::default();
+    let mut is_first = at.is_some();
     let usual = most_common(
         &table
             .sample

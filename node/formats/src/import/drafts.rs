@@ -69,7 +69,8 @@ impl Draft {
     /// Under another name, a card must have been revised earlier and have something else in common
     /// with the newer one.
     fn is_version_of(&self, newest: &Self) -> bool {
-        let (name, new_name) = (name_of(&self.fields), name_of(&newest.fields));
+        let name = name_of(&self.fields);
+        let new_name = name_of(&newest.fields);
         let is_uuid = self
             .given
             .as_ref()

@@ -25,7 +25,8 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let (mut entries, mut clock) = (Entries::of_readings(bytes), FrenchClock::new());
+    let mut entries = Entries::of_readings(bytes);
+    let mut clock = FrenchClock::new();
     let rows = csv::sound_rows(bytes, ';', &mut entries);
     let rows: Vec<_> = rows
         .iter()
@@ -47,7 +48,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             .iter()
             .filter_map(|(_, [time, ..])| time.parse().ok())
             .collect();
-        let (minutes, mut is_first) = (step(&times), true);
+        let minutes = step(&times);
+        let mut is_first = true;
         for (line, [time, power, quality]) in readings {
             let Ok(time) = time.parse::<Time>() else {
                 entries.skip(*line, Reason::NoDay {});

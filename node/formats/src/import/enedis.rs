@@ -58,7 +58,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         .find(|cell| cell.len() == METER_DIGITS && cell.bytes().all(|byte| byte.is_ascii_digit()));
     let mut words = above().chain([hints.name]).map(str::to_lowercase);
     let is_fed_in = words.any(|text| text.contains("production") && !text.contains("consommation"));
-    let (header, rows) = (&rows[at].1, &rows[at + 1..]);
+    let header = &rows[at].1;
+    let rows = &rows[at + 1..];
     let mut clock = FrenchClock::new();
     for (at, (line, cells)) in rows.iter().enumerate() {
         let cell = |at: usize| cells.get(at).copied().unwrap_or_default();

@@ -45,7 +45,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         .filter(|entry| holds(*entry, "IntervalReading"))
     {
         let series = series.follow(block, "up");
-        let (meter, reading_type) = (meters.follow(series, "up"), types.follow(series, "related"));
+        let meter = meters.follow(series, "up");
+        let reading_type = types.follow(series, "related");
         let Some((_, unit, power)) = UNITS
             .iter()
             .find(|(code, ..)| *code == reading_type.text("uom"))

@@ -89,7 +89,8 @@ pub(super) fn is_medical_record(name: &str) -> bool {
 /// Streams the XML of an export, and returns a small file with the same records. It fails only if
 /// reading does.
 pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
-    let (export, mut bytes) = (Export::read(file)?, CONDENSED.to_vec());
+    let export = Export::read(file)?;
+    let mut bytes = CONDENSED.to_vec();
     bincode::serde::encode_into_std_write(
         export.condensed(),
         &mut bytes,

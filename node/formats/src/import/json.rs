@@ -262,7 +262,8 @@ impl<'t> Reader<'t, '_> {
 
     /// Converts the parser's syntax error.
     fn broken(&self, broken: &serde_json::Error) -> ImportError {
-        let (line, column) = (broken.line(), broken.column());
+        let line = broken.line();
+        let column = broken.column();
         let before: usize = self
             .text
             .split_inclusive('\n')
@@ -404,7 +405,8 @@ impl<'t> Reader<'t, '_> {
             return Ok(());
         };
         if let Some(kind) = self.kind.filter(|kind| **kind != record.kind) {
-            let (kind, wanted) = (record.kind.to_string(), kind.to_string());
+            let wanted = kind.to_string();
+            let kind = record.kind.to_string();
             self.collected
                 .skip(place, Reason::OtherKind { kind, wanted });
             return Ok(());

@@ -144,7 +144,8 @@ impl Survey {
     /// Reads an mbox or a single mail, in memory that does not grow with the file.
     pub fn read(file: &mut dyn Read) -> io::Result<Self> {
         const SEPARATOR: &[u8] = b"\nFrom ";
-        let (mut survey, separator) = (Self::default(), Finder::new(SEPARATOR));
+        let mut survey = Self::default();
+        let separator = Finder::new(SEPARATOR);
         let mut block = vec![b'\n'];
         file.take(MAIL_HEAD_MAX_BYTES as u64)
             .read_to_end(&mut block)?;

@@ -35,10 +35,15 @@ impl Document {
     pub(super) fn parse(text: &str) -> Result<Self, ImportError> {
         let mut reader = Reader::from_str(text);
         let config = reader.config_mut();
-        (config.check_end_names, config.allow_unmatched_ends) = (false, true);
-        (config.expand_empty_elements, config.allow_dangling_amp) = (true, true);
-        let (mut elements, mut open) = (Vec::<Element>::new(), Vec::<usize>::new());
-        let (mut line, mut counted, mut takes_text) = (1, 0, false);
+        config.check_end_names = false;
+        config.allow_unmatched_ends = true;
+        config.expand_empty_elements = true;
+        config.allow_dangling_amp = true;
+        let mut elements = Vec::<Element>::new();
+        let mut open = Vec::<usize>::new();
+        let mut line = 1;
+        let mut counted = 0;
+        let mut takes_text = false;
         loop {
             let at = usize::try_from(reader.buffer_position())
                 .unwrap_or(usize::MAX)
@@ -116,7 +121,8 @@ impl<'d> Tree<'d> {
     /// The outermost elements with one of these names, at any depth. One that is never closed has
     /// no descendants.
     pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
-        let (mut rest, mut found) = (self.0.get(1..).unwrap_or_default(), Vec::new());
+        let mut rest = self.0.get(1..).unwrap_or_default();
+        let mut found = Vec::new();
         while let Some(at) = rest
             .iter()
             .position(|element| names.contains(&element.name.as_str()))

@@ -26,16 +26,21 @@ pub(super) fn recognises(text: &str) -> bool {
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let text = decode(bytes).0;
     let mut entries = Entries::of_payments(bytes);
-    let (mut account, mut currency, mut sum) = ("", "", None);
+    let mut account = "";
+    let mut currency = "";
+    let mut sum = None;
     // A statement is identified by its number and its opening balance.
-    let (mut number, mut opening, mut overlaps) = ("", (0, ""), Overlaps::default());
+    let mut number = "";
+    let mut opening = (0, "");
+    let mut overlaps = Overlaps::default();
     let mut tags = tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {
         match &tag[..2] {
             "25" => account = lines[0],
             "28" => number = lines[0],
             "60" => {
-                (currency, sum) = (lines[0].get(7..10).unwrap_or_default(), balance(lines[0]));
+                currency = lines[0].get(7..10).unwrap_or_default();
+                sum = balance(lines[0]);
                 opening = (line, lines[0]);
             }
             "61" => {

@@ -36,7 +36,8 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     };
     // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes
     // it (`kWh`, `eMail`).
-    let (mut after_small, mut word) = (false, 0);
+    let mut after_small = false;
+    let mut word = 0;
     for letter in bare.chars() {
         if letter.is_ascii_uppercase() && after_small && word > 1 {
             plain.push('_');
@@ -313,10 +314,8 @@ mod tests {
     #[test]
     fn long_names_stay_distinct() {
         let long = "a".repeat(60);
-        let (one, two) = (
-            plain_name(&long, "").unwrap(),
-            plain_name(&format!("{long}b"), "").unwrap(),
-        );
+        let one = plain_name(&long, "").unwrap();
+        let two = plain_name(&format!("{long}b"), "").unwrap();
         assert_eq!(one.len(), FOREIGN_NAME_MAX_BYTES);
         assert_ne!(one, two);
     }

@@ -39,8 +39,10 @@ pub(super) fn recognises(text: &str) -> bool {
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let (mut entries, mut payments) = (Entries::of_payments(bytes), Vec::new());
-    let (mut account, mut currency) = ("", "");
+    let mut entries = Entries::of_payments(bytes);
+    let mut payments = Vec::new();
+    let mut account = "";
+    let mut currency = "";
     for part in document
         .root()
         .all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"])

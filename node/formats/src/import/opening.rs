@@ -162,7 +162,8 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
 
 fn work(parent: &Parent) -> io::Result<()> {
     let Order { name, known_bytes } = parent.order()?;
-    let (mut file, mut beginning) = (parent.file(), Vec::new());
+    let mut file = parent.file();
+    let mut beginning = Vec::new();
     let what = unreadable(&mut file, &name, &mut beginning);
     if what == Some(LooksLike::Mail) {
         let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
@@ -260,7 +261,8 @@ mod tests {
 
     #[test]
     fn members_and_mail_beyond_their_limits_are_refused() {
-        let (file, mail) = (br#"{"File":"a"}"#, br#"{"Mail":"b"}"#);
+        let file = br#"{"File":"a"}"#;
+        let mail = br#"{"Mail":"b"}"#;
         assert_eq!(
             members(&[file, b"x", mail, b"[1,1,0]", b"{}"]).unwrap(),
             ["a", "b"]

@@ -48,7 +48,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let text = decode(bytes).0;
     let mut entries = Entries::of_payments(bytes);
     let payments = payments(&text, &mut entries);
-    let (mut days, mut numbers) = (Days::default(), Numbers::default());
+    let mut days = Days::default();
+    let mut numbers = Numbers::default();
     for payment in &payments {
         days.observe(&payment.day());
         numbers.observe(payment.amount());
@@ -61,7 +62,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             entries.skip(payment.line, Reason::Balance {});
             continue;
         }
-        let (day, amount) = (payment.day(), payment.amount());
+        let day = payment.day();
+        let amount = payment.amount();
         if days.is_unclear(&day) {
             return Err(Understood::ambiguous(Topic::Days, &day, hints.map));
         }
@@ -80,12 +82,14 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             "counterparty_account",
             payment.other_account().unwrap_or_default(),
         );
-        let (mut split, mut of_split) = (0, Vec::new());
+        let mut split = 0;
+        let mut of_split = Vec::new();
         for (letter, text) in payment.parts {
             // A split without a category has no `S`, so it begins where a letter repeats.
             if matches!(letter, "S" | "E" | "$") {
                 if letter == "S" || split == 0 || of_split.contains(&letter) {
-                    (split, of_split) = (split + 1, Vec::new());
+                    split = split + 1;
+                    of_split = Vec::new();
                 }
                 of_split.push(letter);
             }
@@ -109,8 +113,10 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 }
 
 fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
-    let (mut section, mut account) = (String::new(), "");
-    let (mut payments, mut open) = (Vec::new(), None);
+    let mut section = String::new();
+    let mut account = "";
+    let mut payments = Vec::new();
+    let mut open = None;
     for (line, text) in (1..).zip(text.lines()) {
         match text.trim().split_at_checked(1) {
             Some(("!", name)) => {

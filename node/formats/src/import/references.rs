@@ -50,10 +50,8 @@ fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
     let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else {
         return BTreeSet::new();
     };
-    let (account, amount) = (
-        text("account").unwrap_or_default(),
-        text("amount").unwrap_or_default(),
-    );
+    let account = text("account").unwrap_or_default();
+    let amount = text("amount").unwrap_or_default();
     let days = ["date", "value_date"].into_iter().filter_map(text);
     days.map(|day| format!("reference:{account}:{reference}:{amount}:{day}"))
         .collect()

@@ -46,7 +46,8 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
 /// Whether this is UTF-8, apart from a few invalid bytes. Other encodings rarely contain a valid
 /// sequence by chance.
 fn is_utf_8(bytes: &[u8]) -> bool {
-    let (mut letters, mut broken) = (0_usize, 0_usize);
+    let mut letters = 0_usize;
+    let mut broken = 0_usize;
     for chunk in bytes.utf8_chunks() {
         broken += usize::from(!chunk.invalid().is_empty());
         letters += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();

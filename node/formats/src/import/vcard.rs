@@ -129,7 +129,8 @@ fn record(
     for line in &card.lines {
         let place = Position::Line(line.number);
         if line.raw.len() > PROPERTY_MAX_BYTES {
-            let (bytes, most) = (line.raw.len() as u64, PROPERTY_MAX_BYTES as u64);
+            let bytes = line.raw.len() as u64;
+            let most = PROPERTY_MAX_BYTES as u64;
             collected.skip(place, Reason::PropertyTooLarge { bytes, most });
         } else if let Some(property) = Property::read(line.raw, encoding, indented == all) {
             properties.push((place, property));
@@ -161,7 +162,8 @@ fn record(
         for (name, value) in reading.fields_of(&property, held) {
             let full = reading.fields.len() >= FIELDS_PER_RECORD_MAX;
             if full {
-                let (property, most) = (property.name, FIELDS_PER_RECORD_MAX as u64);
+                let property = property.name;
+                let most = FIELDS_PER_RECORD_MAX as u64;
                 collected.skip(place, Reason::RecordFull { property, most });
                 break;
             }
@@ -481,7 +483,8 @@ fn moment_of(text: &str) -> Option<Moment> {
     }
     let (day, clock) = text.split_once('T')?;
     let date = Days::default().date(day, None)?;
-    let (digits, zone) = (clock.get(..6)?, clock.get(6..)?);
+    let digits = clock.get(..6)?;
+    let zone = clock.get(6..)?;
     let plain = digits.bytes().all(|byte| byte.is_ascii_digit());
     plain.then(|| {
         Moment::parse(&format!(

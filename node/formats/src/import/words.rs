@@ -349,7 +349,8 @@ mod tests {
 
     #[test]
     fn each_word_stands_in_its_plain_form() {
-        let (columns, cells) = (&WORDS.columns, &WORDS.cells);
+        let columns = &WORDS.columns;
+        let cells = &WORDS.cells;
         let lists = [&columns.debit, &columns.credit, &columns.identifier];
         let sets = [
             &columns.state,

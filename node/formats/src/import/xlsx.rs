@@ -22,7 +22,9 @@ const DAMAGED: ImportError = ImportError::UnknownFormat {
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     refuse_bombs(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let (mut all, mut left_out, mut room) = (None::<Encoded>, Vec::new(), FILE_MAX_BYTES);
+    let mut all = None::<Encoded>;
+    let mut left_out = Vec::new();
+    let mut room = FILE_MAX_BYTES;
     let mut any_mapped = false;
     for name in workbook.sheet_names() {
         let table = table(&mut workbook, &name, room)?;
@@ -60,7 +62,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
                 all.records.extend(sheet.records.iter());
                 all.skipped.extend(sheet.skipped);
                 if is_mapped || all.notes.table.is_none() {
-                    (all.notes, all.shape) = (sheet.notes, sheet.shape);
+                    all.notes = sheet.notes;
+                    all.shape = sheet.shape;
                 }
             }
             (Err(stopped @ ImportError::Stopped { .. }), _) => return Err(stopped),
@@ -126,10 +129,15 @@ fn table(
     let Ok(mut cells) = workbook.worksheet_cells_reader(name) else {
         return Ok(String::new());
     };
-    let (mut text, mut row, mut column, mut width) = (String::new(), 0, 0, 0);
+    let mut text = String::new();
+    let mut row = 0;
+    let mut column = 0;
+    let mut width = 0;
     while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
-        let (written, (next_row, next_column)) = (written(cell.get_value()), cell.get_position());
-        let (next_row, next_column) = (next_row as usize, next_column as usize);
+        let written = written(cell.get_value());
+        let (next_row, next_column) = cell.get_position();
+        let next_row = next_row as usize;
+        let next_column = next_column as usize;
         if written.is_empty() {
             continue;
         }
@@ -151,7 +159,9 @@ fn table(
             column = 0;
         }
         text.extend([";".repeat(next_column - column), written]);
-        (row, column, width) = (next_row, next_column, width.max(next_column));
+        row = next_row;
+        column = next_column;
+        width = width.max(next_column);
     }
     Ok(text + &";".repeat(width - column))
 }

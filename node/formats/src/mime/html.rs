@@ -31,7 +31,9 @@ const ACCENTS: [(&str, char); 6] = [
 ];
 
 pub(super) fn text(html: &str) -> String {
-    let (lower, mut text, mut at) = (html.to_ascii_lowercase(), String::new(), 0);
+    let lower = html.to_ascii_lowercase();
+    let mut text = String::new();
+    let mut at = 0;
     let after = |from: usize, end: &str| {
         lower[from..]
             .find(end)

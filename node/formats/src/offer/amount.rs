@@ -31,10 +31,8 @@ impl Amount {
     /// Its number with two decimals, such as `620.00`.
     #[must_use]
     pub fn number(&self) -> String {
-        let (sign, cents) = (
-            if self.cents < 0 { "-" } else { "" },
-            self.cents.unsigned_abs(),
-        );
+        let sign = if self.cents < 0 { "-" } else { "" };
+        let cents = self.cents.unsigned_abs();
         format!("{sign}{}.{:02}", cents / 100, cents % 100)
     }
 

@@ -36,7 +36,8 @@ impl HourRange {
 
     #[must_use]
     pub fn covers(self, minute: u16) -> bool {
-        let (has_begun, has_ended) = (minute >= self.from_minute, minute >= self.to_minute);
+        let has_begun = minute >= self.from_minute;
+        let has_ended = minute >= self.to_minute;
         if self.from_minute < self.to_minute {
             has_begun && !has_ended
         } else {
@@ -70,10 +71,8 @@ pub(super) fn minute_of(text: &str) -> Option<u16> {
             .filter(|_| !text.starts_with('+'))
             .map(u16::from)
     };
-    let (hour, minute) = (
-        number(hour)?,
-        number(minute).filter(|number| *number < 60 && minute.len() == 2)?,
-    );
+    let hour = number(hour)?;
+    let minute = number(minute).filter(|number| *number < 60 && minute.len() == 2)?;
     Some(hour * 60 + minute)
         .filter(|minute| *minute <= DAY_MINUTES)
         .map(|minute| minute % DAY_MINUTES)

@@ -21,7 +21,9 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
         .parsed(Fault::Currency, currency)?;
     let [once, monthly, kwh] =
         ["once", "monthly", "kwh"].map(|name| price.get(name).map(|n| n.number()).transpose());
-    let (once, monthly, kwh) = (once?, monthly?, kwh?);
+    let once = once?;
+    let monthly = monthly?;
+    let kwh = kwh?;
     let rates = price.list("rates", rate)?.unwrap_or_default();
     let zone_name = |name: &str| Some(time_text::zone(name)?.iana_name()?.to_owned());
     let zone = price

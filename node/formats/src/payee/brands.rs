@@ -102,11 +102,10 @@ fn leading<'w>(
         .max()?)
         .rev()
         .find_map(|end| {
-            let (head, last) = (
-                letters.get(..end)?,
-                ends.partition_point(|word_end| *word_end < end),
-            );
-            let (glued, tail) = (&letters[end..ends[last]], &words[last + 1..]);
+            let head = letters.get(..end)?;
+            let last = ends.partition_point(|word_end| *word_end < end);
+            let glued = &letters[end..ends[last]];
+            let tail = &words[last + 1..];
             let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
             let named = || from.iter().take_while(|alias| alias.key == head);
             // A name that is weak in one country is weak if the country is unknown.

@@ -123,7 +123,8 @@ impl Cut {
         let words = split(places::before_column(before_glued_end(text)));
         let lead = Lead::read(&words, known, country);
         let means = lead.means.or_else(|| marked(&words[lead.length..], &small));
-        let (both, country) = (means::combined(known, means), lead.country);
+        let both = means::combined(known, means);
+        let country = lead.country;
         let tagged = |at: Option<usize>, is_exact| {
             let words = split(before_glued_end(&text[at?..]));
             let cut = Self::named(&words, &Lead::read(&words, both, country), both, is_exact);

@@ -132,10 +132,8 @@ impl<'t> Texts<'t> {
             pattern.extend(text.bytes().chain([u8::MAX]));
         }
         pattern.extend(self.code.unwrap_or(0).to_le_bytes());
-        let (shown, country) = (
-            self.shown.map(|means| means as u8),
-            self.country.map(|country| country as u8),
-        );
+        let shown = self.shown.map(|means| means as u8);
+        let country = self.country.map(|country| country as u8);
         pattern.extend([
             shown.unwrap_or(u8::MAX),
             country.unwrap_or(u8::MAX),
@@ -185,9 +183,11 @@ pub struct Guess {
 impl Guess {
     #[must_use]
     pub fn of(texts: &Texts<'_>) -> Self {
-        let (mut description, mut types) = (texts.description, &texts.types[..]);
+        let mut description = texts.description;
+        let mut types = &texts.types[..];
         if let ("", "", [booking_text, others @ ..]) = (texts.counterparty, description, types) {
-            (description, types) = (booking_text, others);
+            description = booking_text;
+            types = others;
         }
         let types = types.join(" ");
         let type_words = split(&types);

@@ -73,7 +73,8 @@ impl Lead {
     /// Reads the next word or phrase, and returns its length, or 0 if the name begins there.
     fn step(&mut self, all: &[Word<'_>]) -> usize {
         let (before, words) = all.split_at(self.length);
-        let (word, next) = (&words[0], words.get(1));
+        let word = &words[0];
+        let next = words.get(1);
         if is_date_before_town(before, word) {
             self.means = Some(Means::Card);
             return 1 + places::at_start(&words[1..]);
@@ -106,10 +107,8 @@ impl Lead {
         if let Some(length) =
             processor.or((has_star && (word.is(Class::StarProcessor) || is_short())).then_some(1))
         {
-            (self.processor, self.is_wallet) = (
-                Some(self.length..self.length + length),
-                matches!(word.key.as_str(), "paypal" | "venmo" | "cash"),
-            );
+            self.processor = Some(self.length..self.length + length);
+            self.is_wallet = matches!(word.key.as_str(), "paypal" | "venmo" | "cash");
             return length;
         }
         let Some(last) = before.last() else {

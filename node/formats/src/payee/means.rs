@@ -102,7 +102,8 @@ fn has(text: &str, phrases: &[String]) -> bool {
 }
 
 fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
-    let (before, after) = (&text[..at], &text[at + phrase.len()..]);
+    let before = &text[..at];
+    let after = &text[at + phrase.len()..];
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
@@ -154,7 +155,8 @@ mod tests {
     /// A payment is `TYPE|COUNTERPARTY|DESCRIPTION`, with `+` in front if the money came in.
     fn read(payment: &str) -> (String, Option<Means>) {
         let parts: Vec<&str> = payment.trim_start_matches('+').split('|').collect();
-        let (types, is_credit) = (vec![parts[0]], payment.starts_with('+'));
+        let types = vec![parts[0]];
+        let is_credit = payment.starts_with('+');
         let texts = Texts {
             types,
             counterparty: parts[1],

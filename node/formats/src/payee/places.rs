@@ -75,7 +75,9 @@ impl Address {
     pub(super) fn find(words: &[Word<'_>], country: Option<Country>) -> Option<Self> {
         let may_be_american = matches!(country, None | Some(Country::UnitedStates));
         (1..words.len()).find_map(|at| {
-            let (before, word, after) = (&words[..at], &words[at], &words[at + 1..]);
+            let before = &words[..at];
+            let word = &words[at];
+            let after = &words[at + 1..];
             let is_last = after
                 .first()
                 .is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)

@@ -24,7 +24,8 @@ static TOWNS: LazyLock<HashSet<String>> = LazyLock::new(|| {
 /// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become
 /// the same word.
 pub(super) fn words(text: &str) -> Vec<String> {
-    let (mut words, mut last) = (Vec::<String>::new(), ' ');
+    let mut words = Vec::<String>::new();
+    let mut last = ' ';
     let mut add = |letter: char| {
         let goes_on = last.is_alphanumeric() && last.is_numeric() == letter.is_numeric();
         match words.last_mut() {
@@ -59,7 +60,8 @@ pub(super) fn words(text: &str) -> Vec<String> {
 
 /// The number of words in the longest known town with which these words begin.
 pub(super) fn town_length(words: &[String]) -> Option<usize> {
-    let (mut key, mut longest) = (String::with_capacity(64), None);
+    let mut key = String::with_capacity(64);
+    let mut longest = None;
     for (word, length) in words.iter().zip(1..=TOWN_WORDS_MAX) {
         key.push_str(shortened(word));
         longest = TOWNS.contains(&key).then_some(length).or(longest);

@@ -122,7 +122,8 @@ impl Keywords {
                 .get(at)
                 .is_some_and(|word| list.contains(&word.as_str()))
         };
-        let (mut at, mut weak) = (0, None::<KeywordMatch>);
+        let mut at = 0;
+        let mut weak = None::<KeywordMatch>;
         while at < words.len() {
             let town = spelling::town_length(&words[at..]).unwrap_or(0);
             let Some((found, length)) = self
@@ -153,7 +154,8 @@ impl Keywords {
 
     /// The longest entry with which these words begin, and its number of words.
     fn leading(&self, words: &[String]) -> Option<(KeywordMatch, usize)> {
-        let (mut key, mut phrase) = (String::with_capacity(64), None);
+        let mut key = String::with_capacity(64);
+        let mut phrase = None;
         for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
             key.push_str(word);
             phrase = self
@@ -194,7 +196,8 @@ mod tests {
             include_str!("trades/purposes.txt"),
             include_str!("trades/headings.txt"),
         ] {
-            let (mut seen, mut wrong) = (HashMap::new(), Vec::new());
+            let mut seen = HashMap::new();
+            let mut wrong = Vec::new();
             for (title, entry) in spelling::entries(list) {
                 let words = without_and(spelling::words(entry));
                 let fits = match &words[..] {

@@ -283,9 +283,12 @@ fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
 }
 
 pub(super) fn split(label: &str) -> Vec<Word<'_>> {
-    let (mut words, mut start, mut before) = (Vec::new(), 0, None);
+    let mut words = Vec::new();
+    let mut start = 0;
+    let mut before = None;
     for (at, letter) in label.char_indices().chain([(label.len(), ' ')]) {
-        let (text, next) = (&label[start..at], at + letter.len_utf8());
+        let text = &label[start..at];
+        let next = at + letter.len_utf8();
         let found = gap(letter, text, label.get(next..).unwrap_or_default());
         // A number sign begins a word of its own.
         let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space))

@@ -47,19 +47,15 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
             .trim()
             .to_lowercase()
     };
-    let (media, subject) = (
-        header("content-type"),
-        mail.subject().unwrap_or_default().to_lowercase(),
-    );
+    let media = header("content-type");
+    let subject = mail.subject().unwrap_or_default().to_lowercase();
     let is_report = media.starts_with("multipart/report");
     if is_report && has(&media, "disposition-notification|feedback-report") {
         return Some(Delivery::Other);
     }
     let names_failed = !header("x-failed-recipients").is_empty();
-    let (is_daemon, has_subject) = (
-        has(&header("from"), DAEMONS),
-        has(&subject, FAILURE_SUBJECTS),
-    );
+    let is_daemon = has(&header("from"), DAEMONS);
+    let has_subject = has(&subject, FAILURE_SUBJECTS);
     // A clerk may forward a bounce, or write about one. A notice of absence has no return path
     // either.
     let says_so = has_subject || text.contains("Could not be delivered to");

@@ -330,10 +330,8 @@ fn a_calendar_of_outlook_has_its_own_names_for_zones() {
 
 #[test]
 fn an_archive_gives_what_can_be_read_and_does_not_unpack_a_bomb() {
-    let (card, bomb) = (
-        b"BEGIN:VCARD\nFN:Ana\nEND:VCARD\n",
-        b"1;1\n".repeat(1 << 20),
-    );
+    let card = b"BEGIN:VCARD\nFN:Ana\nEND:VCARD\n";
+    let bomb = b"1;1\n".repeat(1 << 20);
     let bytes = zipped(&[
         ("bomb.csv", &bomb),
         ("photo", b"\x89PNG"),

@@ -119,7 +119,8 @@ impl Samples {
 fn shared_samples_hold_what_an_independent_reader_found() {
     let samples = Samples::found();
     let expected: Json = serde_json::from_slice(&samples.bytes("expected.json")).unwrap();
-    let (mut wrong, mut compared) = (Vec::new(), 0);
+    let mut wrong = Vec::new();
+    let mut compared = 0;
     for (name, found) in expected["files"].as_object().unwrap() {
         let counted = FOLDERS
             .iter()

@@ -51,7 +51,8 @@ impl Settings {
             ..
         }) = &mut self.store.postgres
         {
-            (*url_file, *secret_file) = (home.join(&url_file), home.join(&secret_file));
+            *url_file = home.join(&url_file);
+            *secret_file = home.join(&secret_file);
         }
         self
     }

@@ -94,7 +94,8 @@ fn add(
     shared: &[u8],
     mut before: impl FnMut(u8) -> Result<(), Failure>,
 ) -> Result<u8, Failure> {
-    let (vault, taken) = (new_vault(database)?, database.shards()?);
+    let vault = new_vault(database)?;
+    let taken = database.shards()?;
     for number in (1..=u8::MAX).filter(|number| taken.iter().all(|row| row.shard != *number)) {
         before(number)?;
         if database.add_shard(number, &vault, shared)? {
@@ -107,7 +108,8 @@ fn add(
 /// The vault of shard 0 with new keys in all buckets. The 24 words and the blinded names stay the
 /// same, and no shard keeps a key that another one shreds.
 fn new_vault(database: &Database) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-    let (mut vault, rng) = (open_vault(&database.vault(0)?)?, &mut rng());
+    let mut vault = open_vault(&database.vault(0)?)?;
+    let rng = &mut rng();
     for bucket in 0..=u8::MAX {
         vault.finish_rotation(bucket, rng);
         vault

@@ -70,7 +70,8 @@ impl Move {
             Err(DatabaseError::NoStore) => None,
             opened => Some(opened?),
         };
-        let (home, settings) = (Home::open(dir)?, Settings::load(dir)?);
+        let home = Home::open(dir)?;
+        let settings = Settings::load(dir)?;
         let row = database
             .as_ref()
             .map(|database| seizing::row(database, 0))
@@ -137,12 +138,14 @@ impl Move {
     }
 
     fn fill(&self, key: &Key) -> Result<u64, Failure> {
-        let (dir, rng) = (self.home.dir(), &mut rng());
+        let dir = self.home.dir();
+        let rng = &mut rng();
         let mut vault = VaultFile::of(dir).open(key)?;
         let local = self.open_store(vault.store_created())?;
         protect(&mut vault, None, rng);
         vault.set_store_created();
-        let (vault, shared) = (vault.to_bytes(rng), ShardSettings::bytes_of(&self.settings));
+        let vault = vault.to_bytes(rng);
+        let shared = ShardSettings::bytes_of(&self.settings);
 
         let (target, secret) = read(&self.to.url_file, &self.to.secret_file)?;
         let database = Database::create(target, secret)?;
@@ -175,7 +178,8 @@ impl Move {
     }
 
     fn open_store(&self, must_exist: bool) -> Result<Box<dyn Store>, Failure> {
-        let (dir, engine) = (self.home.dir(), self.settings.store.engine);
+        let dir = self.home.dir();
+        let engine = self.settings.store.engine;
         self.settings.confirm_engine(dir)?;
         let store = allod_store::open(engine, &dir.join(STORE), must_exist)?;
         store.check()?;
@@ -212,7 +216,9 @@ fn write(
 
 /// Checks that both have the same rows, and counts them.
 fn compare(one: &dyn View, other: &dyn View) -> Result<u64, Failure> {
-    let (mut ones, mut others, mut count) = (rows_of(one), rows_of(other), 0);
+    let mut ones = rows_of(one);
+    let mut others = rows_of(other);
+    let mut count = 0;
     loop {
         match (ones.next().transpose()?, others.next().transpose()?) {
             (None, None) => return Ok(count),

@@ -42,7 +42,8 @@ impl Unserved {
             .postgres
             .as_ref()
             .ok_or(NodeRefusal::NotMoved {})?;
-        let (database, number) = (open(postgres)?, postgres.shard);
+        let database = open(postgres)?;
+        let number = postgres.shard;
         // This comes before the look, which would stop another company's shards.
         confirm_own(&database, number, &settings.node)?;
         let home = Home::open(dir)?;
@@ -83,7 +84,8 @@ impl Unserved {
     /// Applies the rules. Returns the other shards that wait for the same, or may: all, if nobody
     /// had noticed.
     pub fn restore(self) -> Result<Vec<u8>, Failure> {
-        let (shard, database) = (&self.shard, self.shard.database());
+        let shard = &self.shard;
+        let database = self.shard.database();
         let is_back = |row: &ShardRow| matches!(row.state, State::WentBack | State::Restoring);
         if !self.is_noticed() {
             database.declare_went_back(&self.row)?;
@@ -98,7 +100,9 @@ impl Unserved {
             .into());
         }
         seizing::prepare(shard, is_back, |vault| {
-            let (vault, now, rng) = (open_vault(vault)?, Clock::start().now(), &mut rng());
+            let vault = open_vault(vault)?;
+            let now = Clock::start().now();
+            let rng = &mut rng();
             let mut store = PostgresStore::new(Arc::clone(shard));
             step_by_step(&mut store, |view, after| {
                 incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
@@ -123,7 +127,8 @@ impl Unserved {
 
 /// Waits as long as a standby would. A restored row still names the writer that it had then.
 fn confirm_still(database: &Database, row: &ShardRow) -> Result<(), Failure> {
-    let (began, pace) = (Instant::now(), Pace::default());
+    let began = Instant::now();
+    let pace = Pace::default();
     while row.writer.is_some() && began.elapsed() < pace.takeover {
         thread::sleep(pace.heartbeat / 2);
         if seizing::row(database, row.shard)?.is_none_or(|now| now.position != row.position) {

@@ -38,7 +38,8 @@ fn examine_database(
     // The marks are read first, since a commit may raise one while the rows are on their way.
     let marks = marks_of(home).with_path(home)?;
     let database = database::open(postgres)?;
-    let (rows, number) = (database.shards()?, postgres.shard);
+    let rows = database.shards()?;
+    let number = postgres.shard;
     let went_back = |row: &ShardRow| match row.state {
         State::WentBack | State::Restoring => true,
         State::Ready => row.position < marks[usize::from(row.shard)],
@@ -94,7 +95,8 @@ fn examine_database(
 
 /// Those of the shards that have no writer, or one that commits nothing for a lease's time.
 fn unserved(database: &Database, mut still: Vec<ShardRow>) -> Result<Vec<ShardRow>, Failure> {
-    let (began, pace) = (Instant::now(), Pace::default());
+    let began = Instant::now();
+    let pace = Pace::default();
     let is_written = |row: &ShardRow| row.state == State::Ready && row.writer.is_some();
     while still.iter().any(is_written) && began.elapsed() < pace.lease {
         thread::sleep(pace.heartbeat / 4);

@@ -31,10 +31,8 @@ pub struct Connection<S> {
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
     pub fn new(stream: S) -> Self {
-        let (stream, most) = (
-            BufReader::with_capacity(64 << 10, stream),
-            RESPONSE_MAX_BYTES,
-        );
+        let stream = BufReader::with_capacity(64 << 10, stream);
+        let most = RESPONSE_MAX_BYTES;
         Self {
             stream,
             tag: 0,
@@ -108,8 +106,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         if std::mem::replace(&mut self.is_spent, true) {
             return Err(Error::Unreachable);
         }
-        (self.tag, self.left_bytes, self.has_skipped) =
-            (self.tag.wrapping_add(1), self.command_max_bytes, false);
+        self.tag = self.tag.wrapping_add(1);
+        self.left_bytes = self.command_max_bytes;
+        self.has_skipped = false;
         let tag = format!("a{} ", self.tag);
         self.write(format!("{tag}{command}\r\n").as_bytes()).await?;
         loop {
@@ -146,7 +145,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
     /// One response with its literals, without the last line end. `None` if it was longer than
     /// `max_bytes`.
     async fn response(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        let (mut kept, mut tail, mut literal_bytes) = (Some(Vec::new()), Vec::new(), 0);
+        let mut kept = Some(Vec::new());
+        let mut tail = Vec::new();
+        let mut literal_bytes = 0;
         loop {
             let arrived = timeout(SILENCE_MAX, self.stream.fill_buf()).await??;
             let line_bytes = || {

@@ -12,7 +12,9 @@ use crate::{Password, Server, Smtp};
 /// Greets, and answers each line with the next answer, in which `TAG` is the last tag. Returns the
 /// lines that it heard.
 async fn serve(stream: impl Stream, greeting: &str, answers: Vec<String>) -> Vec<String> {
-    let (mut stream, mut heard, mut tag) = (BufReader::new(stream), Vec::new(), String::new());
+    let mut stream = BufReader::new(stream);
+    let mut heard = Vec::new();
+    let mut tag = String::new();
     stream.write_all(greeting.as_bytes()).await.unwrap();
     for answer in answers {
         let mut line = String::new();
@@ -46,10 +48,8 @@ fn account(port: u16) -> Account {
         port,
         security: Security::StartTls,
     };
-    let (address, password) = (
-        "ana@post.example".to_owned(),
-        Password::new("zibeline").unwrap(),
-    );
+    let address = "ana@post.example".to_owned();
+    let password = Password::new("zibeline").unwrap();
     Account {
         user: "a\"na".into(),
         address,
@@ -213,10 +213,8 @@ async fn only_what_was_asked_for_comes_back_and_a_name_adds_no_command() {
 
 #[tokio::test]
 async fn a_server_that_opens_no_folder_for_a_nameless_client_is_told_the_name_once() {
-    let (login, no) = (
-        ["* CAPABILITY IMAP4rev1 ID\r\nTAG OK", "+ go on", "TAG OK"],
-        "TAG NO Unsafe Login",
-    );
+    let login = ["* CAPABILITY IMAP4rev1 ID\r\nTAG OK", "+ go on", "TAG OK"];
+    let no = "TAG NO Unsafe Login";
     let (mut imap, server) = scripted(
         &[
             &login[..],

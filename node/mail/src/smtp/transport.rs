@@ -27,10 +27,8 @@ use crate::{Error, Security, Server, limits::RESPONSE_MAX_BYTES, tls};
 pub struct Transport(Chain<&'static [u8], TlsStream<TcpStream>>);
 
 pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error> {
-    let (mut stream, mut greeting) = (
-        TcpStream::connect((&*server.host, server.port)).await?,
-        &b""[..],
-    );
+    let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
+    let mut greeting = &b""[..];
     if server.security == Security::StartTls {
         start_tls(&mut stream).await?;
         greeting = b"220 ready\r\n";

@@ -142,7 +142,8 @@ impl Driver {
             }
             Command::Judge(id, from, verdict) => self.judge(&id, &from, verdict),
             Command::Share(board, notice) => {
-                let (gossip, topic) = (&mut self.swarm.behaviour_mut().gossip, topic(&board));
+                let gossip = &mut self.swarm.behaviour_mut().gossip;
+                let topic = topic(&board);
                 // Gossip promises nothing. What it can't send, the others get by catching up.
                 if self.topics.add(topic.hash()) {
                     let _ = gossip.subscribe(&topic);
@@ -222,7 +223,8 @@ impl Driver {
     }
 
     fn hear(&mut self, heard: Heard) {
-        let (id, from) = (heard.id.clone(), heard.from);
+        let id = heard.id.clone();
+        let from = heard.from;
         let is_flood = self
             .gossiped
             .charge(from, 1, self.context.outside.now())
@@ -291,14 +293,12 @@ impl Driver {
                 let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else {
                     return;
                 };
-                let (asker, store, carried) = (
-                    asker.clone(),
-                    self.context.store.clone(),
-                    Carried {
-                        countries,
-                        categories,
-                    },
-                );
+                let asker = asker.clone();
+                let store = self.context.store.clone();
+                let carried = Carried {
+                    countries,
+                    categories,
+                };
                 self.pages.spawn(async move {
                     let _turn = turn;
                     sleep(PAGE_PACE).await;

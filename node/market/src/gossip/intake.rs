@@ -91,7 +91,8 @@ impl Intake {
     /// Returns a verdict for each, once those that hold are durable.
     pub(super) async fn take(&self, batch: &[&[u8]]) -> Answer<Vec<Verdict>> {
         let hashes: Vec<[u8; 32]> = batch.iter().map(|bytes| sha256(&[bytes])).collect();
-        let (mut verdicts, mut checked) = (vec![Verdict::Known; batch.len()], Vec::new());
+        let mut verdicts = vec![Verdict::Known; batch.len()];
+        let mut checked = Vec::new();
         for (index, bytes) in batch.iter().enumerate() {
             if !locked(&self.seen.0).contains(&hashes[index]) {
                 match self.check(bytes) {
@@ -126,10 +127,8 @@ impl Intake {
             DecodeError::Newer(_) => Verdict::Dropped,
             _ => Verdict::Invalid,
         })?;
-        let (entry, config) = (
-            notice.checked().ok_or(Verdict::Invalid)?,
-            &self.context.config,
-        );
+        let entry = notice.checked().ok_or(Verdict::Invalid)?;
+        let config = &self.context.config;
         // Nobody can tell us what was posted here.
         let is_wanted = notice.statement.origin != config.url && config.carried.has(&entry.board);
         if is_wanted {
@@ -182,7 +181,8 @@ impl Intake {
             } else {
                 NamedBy::Others
             };
-            let (context, via) = (Arc::clone(&self.context), self.via.clone());
+            let context = Arc::clone(&self.context);
+            let via = self.via.clone();
             let access = MarketAccess {
                 url: origin.clone(),
                 named_by,

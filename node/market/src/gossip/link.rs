@@ -83,10 +83,8 @@ impl Link {
             flood: Notify::new(),
             serving: Arc::new(Semaphore::new(1)),
         };
-        let (intake, heard) = (
-            Intake::new(Arc::clone(&context), url.clone(), seen),
-            mpsc::channel(GOSSIP_WAITING),
-        );
+        let intake = Intake::new(Arc::clone(&context), url.clone(), seen);
+        let heard = mpsc::channel(GOSSIP_WAITING);
         Self {
             context,
             url,
@@ -100,8 +98,9 @@ impl Link {
     }
 
     pub(super) async fn run(mut self) {
-        let (mut pause, mut cut_off, signals) =
-            (SECOND, LogLimiter::default(), Arc::clone(&self.signals));
+        let mut pause = SECOND;
+        let mut cut_off = LogLimiter::default();
+        let signals = Arc::clone(&self.signals);
         loop {
             let broken = tokio::select! {
                 Err(broken) = self.work() => broken,
@@ -124,7 +123,8 @@ impl Link {
                         "a linked market floods or lies, and is cut off for ten minutes"
                     );
                 }
-                (self.heard, self.invalid) = (mpsc::channel(GOSSIP_WAITING), 0);
+                self.heard = mpsc::channel(GOSSIP_WAITING);
+                self.invalid = 0;
                 sleep(CUT_OFF).await;
                 let _ = timeout(Duration::ZERO, signals.flood.notified()).await;
             }
@@ -141,7 +141,9 @@ impl Link {
     async fn work(&mut self) -> Result<(), Broken> {
         let mut place = self.find().await.ok_or(Broken::Failed)?;
         self.admit(place.0, false).await?;
-        let (mut found, mut due, mut ticks) = (Instant::now(), Instant::now(), interval(SECOND));
+        let mut found = Instant::now();
+        let mut due = Instant::now();
+        let mut ticks = interval(SECOND);
         let mut batch = Vec::new();
         ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         loop {
@@ -151,10 +153,8 @@ impl Link {
             }
             if found.elapsed() >= PROOF_FRESH {
                 let same = |new: &Place| new.0 == place.0;
-                (place, found) = (
-                    self.find().await.filter(same).ok_or(Broken::Failed)?,
-                    Instant::now(),
-                );
+                place = self.find().await.filter(same).ok_or(Broken::Failed)?;
+                found = Instant::now();
             }
             tokio::select! {
                 _ = self.heard.1.recv_many(&mut batch, NOTICES_A_PAGE) => self.judge(std::mem::take(&mut batch)).await?,
@@ -206,11 +206,9 @@ impl Link {
                 Verdict::PutOff { origin, .. } => Some(origin),
                 _ => None,
             });
-            let (url, next, put_off) = (
-                self.url.clone(),
-                page.next.clone(),
-                put_off.collect::<Vec<_>>(),
-            );
+            let url = self.url.clone();
+            let next = page.next.clone();
+            let put_off = put_off.collect::<Vec<_>>();
             if next != after {
                 self.context
                     .store
@@ -267,22 +265,18 @@ impl Link {
         after: &str,
         origin: Option<MarketUrl>,
     ) -> Result<(NoticePage, Vec<Verdict>), Broken> {
-        let (
-            Carried {
-                countries,
-                categories,
-            },
-            began,
-        ) = (self.context.config.carried.clone(), Instant::now());
-        let (request, (reply, outcome)) = (
-            Request::Read {
-                after: after.to_owned(),
-                origin,
-                countries,
-                categories,
-            },
-            oneshot::channel(),
-        );
+        let Carried {
+            countries,
+            categories,
+        } = self.context.config.carried.clone();
+        let began = Instant::now();
+        let request = Request::Read {
+            after: after.to_owned(),
+            origin,
+            countries,
+            categories,
+        };
+        let (reply, outcome) = oneshot::channel();
         self.tell(Command::Ask(place.0, place.1.clone(), request, reply))
             .await?;
         let bytes =

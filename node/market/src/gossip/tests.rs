@@ -48,15 +48,11 @@ struct Evil {
 
 impl Evil {
     async fn linked_with(world: &World, victim: &Stall) -> Self {
-        let (topics, log, heard) = (
-            Topics::default(),
-            Arc::<Mutex<Vec<Vec<u8>>>>::default(),
-            Arc::default(),
-        );
-        let (mut swarm, (orders, mut ordered)) = (
-            swarm(&key("evil"), topics.clone()).unwrap(),
-            mpsc::unbounded_channel(),
-        );
+        let topics = Topics::default();
+        let log = Arc::<Mutex<Vec<Vec<u8>>>>::default();
+        let heard = Arc::default();
+        let mut swarm = swarm(&key("evil"), topics.clone()).unwrap();
+        let (orders, mut ordered) = mpsc::unbounded_channel();
         let peer = locked(&world.markets)[&victim.config.url]
             .gossip
             .as_ref()
@@ -157,7 +153,8 @@ fn register(world: &World, name: &str, address: &str) {
 }
 
 fn notice(origin: &str, signer: &str, board: &str, content: Content) -> Vec<u8> {
-    let (origin, signer) = (url(origin), key(signer));
+    let origin = url(origin);
+    let signer = key(signer);
     Statement {
         origin,
         key: signer.public().to_bytes(),
@@ -182,9 +179,11 @@ fn closing(post: &[u8]) -> Content {
 #[tokio::test]
 async fn gossip_alone_carries_a_notice_out_in_and_onward() {
     let world = Arc::<World>::default();
-    let (one, two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let two = world.market("two").await;
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
-    let (ours, theirs) = (wish(1, &["one"]), wish(2, &["evil"]));
+    let ours = wish(1, &["one"]);
+    let theirs = wish(2, &["evil"]);
     one.wish(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
     until("our own wish", async || evil.has_heard(&ours)).await;
@@ -212,7 +211,8 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
 
 #[tokio::test]
 async fn only_the_first_copy_of_a_notice_counts_as_stored() {
-    let (world, home) = (Arc::<World>::default(), tempfile::tempdir().unwrap());
+    let world = Arc::<World>::default();
+    let home = tempfile::tempdir().unwrap();
     let config = world.market("one").await.config.clone();
     let ledger = Ledger::open(home.path(), Some(&config.url), Arc::<World>::clone(&world))
         .unwrap()
@@ -240,7 +240,8 @@ async fn only_the_first_copy_of_a_notice_counts_as_stored() {
 async fn gossip_under_another_boards_topic_is_invalid() {
     let world = Arc::<World>::default();
     let one = world.market("one").await;
-    let (evil, ours) = (Evil::linked_with(&world, &one).await, wish(1, &["one"]));
+    let evil = Evil::linked_with(&world, &one).await;
+    let ours = wish(1, &["one"]);
     one.wish(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
     until("our own wish", async || evil.has_heard(&ours)).await;
@@ -260,9 +261,11 @@ async fn gossip_under_another_boards_topic_is_invalid() {
 #[tokio::test]
 async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
     let world = Arc::<World>::default();
-    let (one, two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let two = world.market("two").await;
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
-    let (honest, shared) = (wish(1, &["two"]), wish(2, &["evil", "two"]));
+    let honest = wish(1, &["two"]);
+    let shared = wish(2, &["evil", "two"]);
     for (number, post) in [(1, &honest), (2, &shared)] {
         two.wish(&secret(number), post, HOME).await.unwrap();
     }
@@ -271,10 +274,8 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
     locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
     let mut altered = posted("evil", WISHES, &wish(3, &["evil"]));
     *altered.last_mut().unwrap() ^= 1;
-    let (post, last) = (
-        |markets: &[&str]| Content::Post(wish(4, markets)),
-        wish(9, &["evil"]),
-    );
+    let post = |markets: &[&str]| Content::Post(wish(4, markets));
+    let last = wish(9, &["evil"]);
     evil.says([
         altered,
         notice("two", "evil", WISHES, post(&["two"])),
@@ -386,7 +387,8 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
         evil.says(flood(origin));
     }
     assert!((90..=96).contains(&marked("ab").await));
-    let (near, own) = (wish(1, &["two"]), wish(2, &["one"]));
+    let near = wish(1, &["two"]);
+    let own = wish(2, &["one"]);
     two.wish(&secret(1), &near, HOME).await.unwrap();
     one.wish(&secret(2), &own, HOME).await.unwrap();
     world.pass(ROUND);
@@ -418,7 +420,8 @@ async fn one_domain_makes_only_a_few_origins_and_junk_cuts_a_link_off() {
 #[tokio::test]
 async fn a_market_that_names_anothers_key_is_not_linked() {
     let world = Arc::<World>::default();
-    let (one, two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let two = world.market("two").await;
     link(&one, &two).await;
     let stolen = About {
         url: url("thief").to_string(),

@@ -46,7 +46,8 @@ impl Server {
     ) -> Answer<Held> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
-        let (store, owned) = (&self.context.store, owned(&head.headers));
+        let store = &self.context.store;
+        let owned = owned(&head.headers);
         let own = |name| {
             Some(box_name(name)?)
                 .filter(|name| owned == Some(*name))
@@ -108,7 +109,8 @@ impl Server {
                 let after = parameter(head.uri.query().unwrap_or_default(), "after")
                     .unwrap_or_default()
                     .to_owned();
-                let (board, bodies) = (self.carried(board)?, self.bodies.clone());
+                let board = self.carried(board)?;
+                let bodies = self.bodies.clone();
                 self.look(from, move |ledger| {
                     Held::json(&ledger.board(&board, &after, from)?, &bodies, from)
                 })
@@ -132,7 +134,8 @@ impl Server {
         from: Address,
     ) -> Answer<Held> {
         let expected = version_in(query, "expected")?;
-        let (store, bodies) = (&self.context.store, self.backup_bodies.clone());
+        let store = &self.context.store;
+        let bodies = self.backup_bodies.clone();
         match *method {
             Method::GET => {
                 let answer = move |ledger: &mut Ledger| {
@@ -206,11 +209,9 @@ impl Server {
         owned: Option<BoxName>,
         from: Address,
     ) -> Answer<Held> {
-        let (post, id, now) = (
-            notice::read(&body)?,
-            Post::id(&body),
-            self.context.outside.now(),
-        );
+        let post = notice::read(&body)?;
+        let id = Post::id(&body);
+        let now = self.context.outside.now();
         let entry = Entry::of(&post, id, board, &self.context.config.url)?;
         entry.check_not_ahead(now)?;
         if entry.is_open() && entry.until <= now {
@@ -276,7 +277,8 @@ impl Server {
         }
 
         loop {
-            let (asked, bodies) = (Arc::clone(&boxes), self.bodies.clone());
+            let asked = Arc::clone(&boxes);
+            let bodies = self.bodies.clone();
             let look = self.look(from, move |ledger| {
                 let mail = ledger.read(&asked, from)?;
                 Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
@@ -338,7 +340,8 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     if read.boxes.len() > BOXES_PER_READ_MAX {
         return Err(Refusal::TooLarge);
     }
-    let (mut boxes, mut named) = (Vec::with_capacity(read.boxes.len()), HashSet::new());
+    let mut boxes = Vec::with_capacity(read.boxes.len());
+    let mut named = HashSet::new();
     for asked in read.boxes {
         let name = name_of(&asked.secret)
             .ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;

@@ -68,7 +68,8 @@ impl Ledger {
     }
 
     pub(crate) fn backup(&mut self, name: BoxName, from: Address) -> Answer<Vec<u8>> {
-        let (now, current) = (self.now(), "FROM backups WHERE name = ? AND until > ?");
+        let now = self.now();
+        let current = "FROM backups WHERE name = ? AND until > ?";
         let weight = self.number(
             &format!("SELECT weight {current}"),
             params![name.0, millis(now)],

@@ -48,11 +48,9 @@ impl Ledger {
         entry: &Entry,
         via: Option<&MarketUrl>,
     ) -> Answer<bool> {
-        let (board, origin, now) = (
-            &notice.statement.board,
-            notice.statement.origin.as_str(),
-            self.now(),
-        );
+        let board = &notice.statement.board;
+        let origin = notice.statement.origin.as_str();
+        let now = self.now();
         entry.check_not_ahead(now)?;
         self.check_entry_not_banned(entry, origin)?;
         let rivals = "SELECT seq, origin, rank, id, kept_until, signed IS NOT NULL FROM notices WHERE board = ? AND slot = ?";
@@ -71,12 +69,14 @@ impl Ledger {
         {
             return Ok(false);
         }
-        let (mut kept_until, mut replaces) = (millis(entry.kept_until()), false);
+        let mut kept_until = millis(entry.kept_until());
+        let mut replaces = false;
         for rival in rivals
             .iter()
             .filter(|rival| standing(rival).is_lt() || rival.1 == origin)
         {
-            (kept_until, replaces) = (kept_until.max(rival.4), true);
+            kept_until = kept_until.max(rival.4);
+            replaces = true;
             self.run("DELETE FROM notices WHERE seq = ?", [rival.0])?;
         }
         let signed = notice.encode();
@@ -100,18 +100,14 @@ impl Ledger {
             .as_ref()
             .map(|claim| (claim.domain.as_str(), claim.key))
             .unzip();
-        let (seq, via, until) = (
-            self.next_seq()?,
-            via.unwrap_or(&self.url).as_str(),
-            millis(entry.until),
-        );
-        let (slot, id, rank, owner, weight) = (
-            entry.slot,
-            entry.id,
-            entry.rank,
-            domain.map(registered),
-            weight as i64,
-        );
+        let seq = self.next_seq()?;
+        let via = via.unwrap_or(&self.url).as_str();
+        let until = millis(entry.until);
+        let slot = entry.slot;
+        let id = entry.id;
+        let rank = entry.rank;
+        let owner = domain.map(registered);
+        let weight = weight as i64;
         let row = params![
             seq, board, slot, origin, via, id, rank, until, kept_until, domain, owner, key, weight,
             signed
@@ -164,7 +160,8 @@ impl Ledger {
                 "SELECT max(seq) FROM listings WHERE board = ?",
                 [board.to_string()],
             )?;
-            (seq, day) = (seq.max(last.cast_signed()), self.today());
+            seq = seq.max(last.cast_signed());
+            day = self.today();
         }
         self.count_read(by, page.items.iter(), page.gone.len());
         Ok(BoardPage {

@@ -79,7 +79,8 @@ impl Ledger {
     ) -> Answer<()> {
         self.check_not_of_a_wish(to)?;
         self.check_box(to)?;
-        let (now, follows) = (self.now(), self.last_seq()?);
+        let now = self.now();
+        let follows = self.last_seq()?;
         let is_pairing = matches!(part, Some(Part::PairRequest(_)));
         if body.len() < SHORT_FRAME_BYTES || is_pairing {
             self.daily
@@ -107,7 +108,8 @@ impl Ledger {
         post: &Post,
         body: &[u8],
     ) -> Answer<()> {
-        let (id, now) = (Post::id(body), self.now());
+        let id = Post::id(body);
+        let now = self.now();
         let (kind, slot, until, domain) = match post {
             Post::Quote(quote) => (
                 QUOTE,
@@ -198,14 +200,12 @@ impl Ledger {
     /// of its boxes, so each box still gets a few small items beyond it.
     pub(crate) fn read(&mut self, boxes: &[(BoxName, String)], by: Address) -> Answer<Mail> {
         let is_spent = self.reads.check(by, 0, self.now()).is_err();
-        let (mut mail, mut room) = (
-            Mail::default(),
-            Room {
-                bytes: ANSWER_BODIES_BYTES,
-                items: ITEMS_AN_ANSWER,
-                is_spent,
-            },
-        );
+        let mut mail = Mail::default();
+        let mut room = Room {
+            bytes: ANSWER_BODIES_BYTES,
+            items: ITEMS_AN_ANSWER,
+            is_spent,
+        };
         let mut waiting = Vec::new();
         for (name, after) in boxes {
             if self.touch(*name)? && !self.is_restored(*name)? {
@@ -247,17 +247,17 @@ impl Ledger {
         cursor: [i64; 2],
         room: &mut Room,
     ) -> Answer<Option<BoxPage>> {
-        let ([mut stored_seq, mut frame_seq], now) = (cursor, self.now());
+        let [mut stored_seq, mut frame_seq] = cursor;
+        let now = self.now();
         let stored =
             "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
         let stored = format!("{stored} LIMIT {ITEMS_AN_ANSWER}");
         let stored: Vec<(i64, [u8; 16])> =
             self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
-        let (mut stored, mut frames) = (
-            stored.into_iter().peekable(),
-            self.frames.of(name, now).peekable(),
-        );
-        let (mut items, is_spent) = (Vec::new(), room.is_spent);
+        let mut stored = stored.into_iter().peekable();
+        let mut frames = self.frames.of(name, now).peekable();
+        let mut items = Vec::new();
+        let is_spent = room.is_spent;
         while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             let (id, body) =
@@ -290,7 +290,8 @@ impl Ledger {
                 } else {
                     break;
                 };
-            (room.bytes, room.items) = (room.bytes.saturating_sub(body.len()), room.items - 1);
+            room.bytes = room.bytes.saturating_sub(body.len());
+            room.items = room.items - 1;
             items.push(item(id, &body));
         }
         let next = self.cursor(&[stored_seq, frame_seq]);

@@ -228,7 +228,8 @@ impl Ledger {
 
     /// Removes some of what has expired. Returns whether more may be left.
     pub(crate) fn sweep(&mut self) -> Answer<bool> {
-        let (now, today) = (millis(self.now()), self.today());
+        let now = millis(self.now());
+        let today = self.today();
         self.frames.expire(self.now());
         for name in std::mem::take(&mut self.touched) {
             self.run(
@@ -389,10 +390,8 @@ impl Ledger {
 }
 
 fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
-    let (seed, disk) = (
-        SigningIdentity::random(&mut rng()).to_bytes(),
-        rng().next_u64().cast_signed(),
-    );
+    let seed = SigningIdentity::random(&mut rng()).to_bytes();
+    let disk = rng().next_u64().cast_signed();
     db.execute_batch(concat!("BEGIN IMMEDIATE;", include_str!("schema.sql")))?;
     db.execute(
         "INSERT INTO market VALUES (?, ?, ?, 0, '')",

@@ -144,7 +144,8 @@ impl Ledger {
         next: &str,
         put_off: &[MarketUrl],
     ) -> Answer<()> {
-        let (via, due) = (via.as_str(), millis(self.now().after(GAP_PAUSE.0)));
+        let via = via.as_str();
+        let due = millis(self.now().after(GAP_PAUSE.0));
         if self.run(
             "UPDATE links SET cursor = ? WHERE url = ? AND cursor = ?",
             [next, via, after],
@@ -179,7 +180,8 @@ impl Ledger {
         origin: &MarketUrl,
         left: Option<String>,
     ) -> Answer<()> {
-        let (via, origin) = (via.as_str(), origin.as_str());
+        let via = via.as_str();
+        let origin = origin.as_str();
         let Some(cursor) = left else {
             return self
                 .run(
@@ -226,7 +228,8 @@ impl Ledger {
             &rows,
             params![of.map(MarketUrl::as_str), asker.as_str(), seq],
         )?;
-        let (mut notices, mut more) = (Vec::new(), rows.len() == ROWS_A_PAGE);
+        let mut notices = Vec::new();
+        let mut more = rows.len() == ROWS_A_PAGE;
         for (position, board, is_shared) in rows {
             if notices.len() == NOTICES_A_PAGE {
                 more = true;

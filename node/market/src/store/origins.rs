@@ -41,7 +41,8 @@ impl Ledger {
     /// Notes a market's key. Each origin gets a share of the size, so one link and one domain may
     /// bring only a few.
     pub(crate) fn note_origin(&self, url: &MarketUrl, via: &MarketUrl, key: &[u8]) -> Answer<()> {
-        let (now, domain) = (millis(self.now()), registered(url.host()));
+        let now = millis(self.now());
+        let domain = registered(url.host());
         if self.run(
             "UPDATE origins SET key = ?, checked = ? WHERE url = ?",
             params![key, now, url.as_str()],

@@ -64,7 +64,8 @@ impl Ledger {
     /// Some sellers that must be checked again. One without offers is forgotten instead, until it
     /// posts again.
     pub(crate) fn sellers_due(&self, most: i64) -> Answer<Vec<Claim>> {
-        let (now, mut claims) = (self.now(), Vec::new());
+        let now = self.now();
+        let mut claims = Vec::new();
         let due = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";
         for (domain, key) in self.rows::<(String, [u8; 32])>(due, [millis(now), most])? {
             let open = "rank % 2 = 0 AND signed IS NOT NULL AND until > ?";

@@ -26,7 +26,8 @@ const ONE: Address = Address::V4(1);
 
 /// A ledger with one box, inside a transaction.
 fn ledger() -> (Arc<World>, Ledger, TempDir) {
-    let (world, home) = (Arc::<World>::default(), tempfile::tempdir().unwrap());
+    let world = Arc::<World>::default();
+    let home = tempfile::tempdir().unwrap();
     let mut ledger = Ledger::open(home.path(), Some(&url("one")), Arc::<World>::clone(&world))
         .unwrap()
         .unwrap();
@@ -41,7 +42,9 @@ fn post(ledger: &mut Ledger, from: Address, body: &[u8]) -> Answer<()> {
 
 /// Takes a proven seller's post from a link.
 fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> Answer<bool> {
-    let (signer, board, content) = (key(origin), OFFERS.to_owned(), Content::Post(post));
+    let signer = key(origin);
+    let board = OFFERS.to_owned();
+    let content = Content::Post(post);
     let notice = Statement {
         origin: url(origin),
         key: signer.public().to_bytes(),

@@ -22,7 +22,8 @@ pub(crate) struct Watch {
 
 impl Watchers {
     pub(crate) fn watch(&self, names: Vec<BoxName>) -> Watch {
-        let (woken, mut all) = (Arc::<Notify>::default(), locked(&self.0));
+        let woken = Arc::<Notify>::default();
+        let mut all = locked(&self.0);
         names
             .iter()
             .for_each(|name| all.entry(*name).or_default().push(Arc::clone(&woken)));

@@ -80,7 +80,8 @@ impl Ledger {
     pub(crate) fn release(&mut self) -> Answer<()> {
         self.run("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
         let due = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
-        let (mut due, mut rng): (Vec<([u8; 16], String, i64)>, _) = (self.rows(due, [])?, rng());
+        let mut due: Vec<([u8; 16], String, i64)> = self.rows(due, [])?;
+        let mut rng = rng();
         due.sort_by_cached_key(|_| rng.next_u64());
         for (id, board, until) in due {
             let body: Option<Vec<u8>> = self

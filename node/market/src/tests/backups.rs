@@ -25,7 +25,8 @@ fn holding(body: &[u8]) -> Said {
 
 #[tokio::test]
 async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_leaves_the_disk() {
-    let (mut market, mine) = (Arc::<World>::default().market("one").await, secret(0));
+    let mut market = Arc::<World>::default().market("one").await;
+    let mine = secret(0);
     assert_eq!(
         backup(&market, "GET", &mine, b"", HOME).await,
         refused("not_found")
@@ -130,12 +131,10 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
 #[tokio::test]
 async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_backup() {
     let world = Arc::<World>::default();
-    let (market, mine) = (
-        world
-            .market_with("one", |config| config.size_max_bytes = 4 << 20)
-            .await,
-        secret(0),
-    );
+    let market = world
+        .market_with("one", |config| config.size_max_bytes = 4 << 20)
+        .await;
+    let mine = secret(0);
     backup(&market, "PUT", &mine, &[1; 30_000], HOME)
         .await
         .unwrap();

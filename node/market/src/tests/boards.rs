@@ -15,11 +15,9 @@ fn id(body: &[u8]) -> String {
 #[tokio::test]
 async fn a_wish_needs_the_secret_of_its_open_box_here_its_own_board_and_a_lifetime() {
     let market = Arc::<World>::default().market("one").await;
-    let (mine, good, route) = (
-        secret(1),
-        wish(1, &["one"]),
-        format!("POST boards/{WISHES}"),
-    );
+    let mine = secret(1);
+    let good = wish(1, &["one"]);
+    let route = format!("POST boards/{WISHES}");
     assert_eq!(market.call(&route, "", &good).await, refused("forbidden"));
     assert_eq!(
         market
@@ -315,22 +313,19 @@ async fn a_seller_is_checked_again_and_loses_its_offers_when_denied_or_silent_fo
 async fn a_ban_takes_hold_while_the_market_serves() {
     let world = Arc::<World>::default();
     let market = world.market("one").await;
-    let (bad, good, wished) = (
-        offer("www.volt.example", "A", 0),
-        offer("revolt.example", "A", 0),
-        wish(1, &["one"]),
-    );
+    let bad = offer("www.volt.example", "A", 0);
+    let good = offer("revolt.example", "A", 0);
+    let wished = wish(1, &["one"]);
     for post in [&bad, &good] {
         market.offer(post).await.unwrap();
     }
     market.wish(&secret(1), &wished, HOME).await.unwrap();
     world.pass(ROUND);
     market.shows(WISHES, &[&wished]).await;
-    let (mut operator, cursor) = (market.operator(), market.page(OFFERS, "").await.next);
-    let (domain, wish_id) = (
-        Ban::Domain("volt.example".to_owned()),
-        allod_protocol::model::market::IntentId::from(Post::id(&wished)),
-    );
+    let mut operator = market.operator();
+    let cursor = market.page(OFFERS, "").await.next;
+    let domain = Ban::Domain("volt.example".to_owned());
+    let wish_id = allod_protocol::model::market::IntentId::from(Post::id(&wished));
     assert_eq!(
         operator.wishes_beginning(&wish_id.short()).unwrap(),
         [wish_id]

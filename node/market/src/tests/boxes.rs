@@ -90,10 +90,8 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
 async fn a_cursor_of_a_lost_disk_starts_over() {
     let (_, mut market, mine) = with_a_box().await;
     market.post(&mine, &choice(1), HOME).await.unwrap();
-    let (cursor, board) = (
-        market.read(&mine, "").await.1,
-        market.page(WISHES, "").await,
-    );
+    let cursor = market.read(&mine, "").await.1;
+    let board = market.page(WISHES, "").await;
     assert!(!board.restarted && !market.page(WISHES, &board.next).await.restarted);
     market.stop().await;
     std::fs::remove_dir_all(&market.config.home).unwrap();
@@ -378,7 +376,9 @@ async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can
     use crate::limits::{PAIRING_FRAMES_A_DAY, SHORT_FRAMES_A_MINUTE};
 
     let (world, market, counter) = with_a_box().await;
-    let (to, from, reply) = (LinkEnd([1; 16]), LinkEnd([2; 16]), secret(1).name());
+    let to = LinkEnd([1; 16]);
+    let from = LinkEnd([2; 16]);
+    let reply = secret(1).name();
     let [ping, fetch] = [Part::Ping, Part::PairRequest(1)].map(|part| {
         frame(
             &Frame {
@@ -413,7 +413,8 @@ async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can
 #[tokio::test]
 async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
     let (world, market, other) = with_a_box().await;
-    let (mine, wished) = (secret(1), wish(1, &["one"]));
+    let mine = secret(1);
+    let wished = wish(1, &["one"]);
     market.wish(&mine, &wished, HOME).await.unwrap();
     assert_eq!(
         market
@@ -489,7 +490,9 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
 #[tokio::test]
 async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_closing() {
     let world = Arc::<World>::default();
-    let (market, mine, wished) = (world.market("one").await, secret(1), wish(1, &["one"]));
+    let market = world.market("one").await;
+    let mine = secret(1);
+    let wished = wish(1, &["one"]);
     market.wish(&mine, &wished, HOME).await.unwrap();
     world.pass(ROUND);
     market.shows(WISHES, &[&wished]).await;
@@ -585,7 +588,8 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
 #[tokio::test]
 async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
     let (world, mut market, _) = with_a_box().await;
-    let (config, port) = (market.config.clone(), market.address);
+    let config = market.config.clone();
+    let port = market.address;
     let start = async |config| {
         Market::start(config, Arc::<World>::clone(&world))
             .await

@@ -11,7 +11,8 @@ use crate::Ban;
 #[tokio::test]
 async fn a_link_carries_nothing_until_both_have_named_each_other_and_its_state_is_true() {
     let world = Arc::<World>::default();
-    let (one, mut two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let mut two = world.market("two").await;
     let [ours, theirs] = ["ours.example", "theirs.example"].map(|domain| offer(domain, "Night", 0));
     one.offer(&ours).await.unwrap();
     two.offer(&theirs).await.unwrap();
@@ -39,17 +40,13 @@ async fn a_link_carries_nothing_until_both_have_named_each_other_and_its_state_i
 #[tokio::test]
 async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
     let world = Arc::<World>::default();
-    let (one, mut two, three) = (
-        world.market("one").await,
-        world.market("two").await,
-        world.market("three").await,
-    );
+    let one = world.market("one").await;
+    let mut two = world.market("two").await;
+    let three = world.market("three").await;
     tokio::join!(link(&one, &two), link(&two, &three));
-    let (first, second, night) = (
-        wish(1, &["one"]),
-        wish(2, &["one"]),
-        offer("volt.example", "Night", 0),
-    );
+    let first = wish(1, &["one"]);
+    let second = wish(2, &["one"]);
+    let night = offer("volt.example", "Night", 0);
     one.wish(&secret(1), &first, HOME).await.unwrap();
     three.offer(&night).await.unwrap();
     world.pass(ROUND);
@@ -80,13 +77,12 @@ async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
 #[tokio::test]
 async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
     let world = Arc::<World>::default();
-    let (one, two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let two = world.market("two").await;
     link(&one, &two).await;
-    let (both, later, last) = (
-        wish(1, &["one", "two"]),
-        wish(2, &["one"]),
-        wish(3, &["two"]),
-    );
+    let both = wish(1, &["one", "two"]);
+    let later = wish(2, &["one"]);
+    let last = wish(3, &["two"]);
     for market in [&one, &two] {
         market.wish(&secret(1), &both, HOME).await.unwrap();
     }
@@ -106,11 +102,9 @@ async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
 #[tokio::test]
 async fn what_could_not_be_checked_holds_up_nothing_and_comes_later() {
     let world = Arc::<World>::default();
-    let (mut one, two, three) = (
-        world.market("one").await,
-        world.market("two").await,
-        world.market("three").await,
-    );
+    let mut one = world.market("one").await;
+    let two = world.market("two").await;
+    let three = world.market("three").await;
     link(&one, &two).await;
     let [far, silent, near] =
         ["far", "silent", "near"].map(|name| offer(&format!("{name}.example"), "Night", 0));
@@ -164,7 +158,8 @@ async fn a_market_carries_only_its_boards_and_nothing_of_a_banned_origin() {
 #[tokio::test]
 async fn a_market_that_lost_its_disk_is_linked_again_under_its_new_key() {
     let world = Arc::<World>::default();
-    let (mut one, two) = (world.market("one").await, world.market("two").await);
+    let mut one = world.market("one").await;
+    let two = world.market("two").await;
     link(&one, &two).await;
     let wished = wish(1, &["one"]);
     one.wish(&secret(1), &wished, HOME).await.unwrap();
@@ -185,7 +180,8 @@ async fn a_market_that_lost_its_disk_is_linked_again_under_its_new_key() {
 #[tokio::test]
 async fn a_market_elsewhere_is_not_dialled_at_an_address_of_this_machine() {
     let world = Arc::<World>::default();
-    let (one, two) = (world.market("one").await, world.market("two").await);
+    let one = world.market("one").await;
+    let two = world.market("two").await;
     locked(&world.far).insert(two.config.url.clone());
     one.operator().link(&url("two")).unwrap();
     // A dial would reach it, and end as `OneSided`.

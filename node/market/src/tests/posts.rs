@@ -43,10 +43,8 @@ pub(crate) fn wish_with(
     markets: &[&str],
     change: impl FnOnce(&mut Need),
 ) -> Vec<u8> {
-    let (area, says) = (
-        Area::parse("FR-69").unwrap(),
-        format!("wish number {number}"),
-    );
+    let area = Area::parse("FR-69").unwrap();
+    let says = format!("wish number {number}");
     let mut need = Need {
         category: Category::Energy,
         area,
@@ -68,11 +66,10 @@ pub(crate) fn offer(domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
 }
 
 pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
-    let (issued, amount) = (
-        START.after(Duration::from_secs(issued_s)),
-        Decimal::new(9, 0),
-    );
-    let (currency, zone) = ("EUR".to_owned(), String::new());
+    let issued = START.after(Duration::from_secs(issued_s));
+    let amount = Decimal::new(9, 0);
+    let currency = "EUR".to_owned();
+    let zone = String::new();
     let offer = Offer {
         name: name.to_owned(),
         category: Category::Energy,
@@ -94,7 +91,8 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
         keeps_s: 60,
         terms: Vec::new(),
     };
-    let (inbox, wish) = (inbox(0, &["one"]), None);
+    let inbox = inbox(0, &["one"]);
+    let wish = None;
     let seller = seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish));
     Post::Offer(Box::new(SignedOffer {
         offer,
@@ -106,15 +104,11 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
 }
 
 pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
-    let (name, category, countries) = (
-        name.to_owned(),
-        Category::Energy,
-        vec![Area::parse("FR").unwrap()],
-    );
-    let (at, until) = (
-        START.after(Duration::from_secs(at_s)),
-        START.after(31 * DAY),
-    );
+    let name = name.to_owned();
+    let category = Category::Energy;
+    let countries = vec![Area::parse("FR").unwrap()];
+    let at = START.after(Duration::from_secs(at_s));
+    let until = START.after(31 * DAY);
     let seller = seller(
         domain,
         Withdrawal::SIGNED_AS,
@@ -132,7 +126,8 @@ pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
 }
 
 pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
-    let (wish, envelope) = (Post::hash(wish), envelope(number));
+    let wish = Post::hash(wish);
+    let envelope = envelope(number);
     let seller = seller(domain, Quote::SIGNED_AS, &(&wish, &envelope));
     Post::Quote(Quote {
         wish,
@@ -152,10 +147,8 @@ pub(crate) fn forgery(domain: &str, number: usize) -> Vec<u8> {
         &(&it.name, it.category, &it.countries, it.at, it.until),
     );
     let key = key(&number.to_string());
-    (it.seller.key, it.seller.signature) = (
-        key.public().to_bytes(),
-        key.sign(Withdrawal::SIGNED_AS, &statement).to_vec(),
-    );
+    it.seller.key = key.public().to_bytes();
+    it.seller.signature = key.sign(Withdrawal::SIGNED_AS, &statement).to_vec();
     Post::Withdrawal(it).encode()
 }
 

@@ -16,7 +16,8 @@ use crate::{
 
 fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
     let signed = |origin: &str, board: &str, content: &Content| {
-        let (board, content) = (board.to_owned(), content.clone());
+        let board = board.to_owned();
+        let content = content.clone();
         Statement {
             origin: url(origin),
             key: key("one").public().to_bytes(),
@@ -26,13 +27,11 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
         .signed(&key("one"))
     };
     let body = posts::wish(1, &["one"]);
-    let (closing, wish) = (
-        Content::Closing {
-            wish: Post::id(&body),
-            until: START,
-        },
-        Content::Post(body),
-    );
+    let closing = Content::Closing {
+        wish: Post::id(&body),
+        until: START,
+    };
+    let wish = Content::Post(body);
     let mut moved = signed("one", WISHES, &closing);
     moved.statement.origin = url("two");
     vec![
@@ -59,8 +58,10 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
 
 #[test]
 fn the_vectors_are_what_the_program_writes_and_reads() {
-    let (hex, notices) = (|bytes: &[u8]| HEXLOWER.encode(bytes), notices());
-    let (countries, categories) = (vec![Area::parse("FR").unwrap()], vec![Category::Phone]);
+    let hex = |bytes: &[u8]| HEXLOWER.encode(bytes);
+    let notices = notices();
+    let countries = vec![Area::parse("FR").unwrap()];
+    let categories = vec![Category::Phone];
     let read = Request::Read {
         after: "5.2a".to_owned(),
         origin: Some(url("two")),
@@ -89,10 +90,8 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
         "news": hex(&Request::News.encode()),
         "page": hex(&page.encode()),
     });
-    let (path, made) = (
-        concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/gossip.json"),
-        format!("{made:#}\n"),
-    );
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/gossip.json");
+    let made = format!("{made:#}\n");
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         std::fs::write(path, &made).unwrap();
     }

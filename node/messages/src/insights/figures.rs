@@ -231,11 +231,9 @@ pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool 
 /// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it.
 /// Returns `None` without an earlier year.
 pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
-    let (value, before, year) = (
-        number(&meter.value),
-        number(&meter.before),
-        day(&meter.last).year(),
-    );
+    let value = number(&meter.value);
+    let before = number(&meter.before);
+    let year = day(&meter.last).year();
     if before <= Decimal::ZERO {
         return None;
     }
@@ -311,10 +309,8 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
     if kind == KIND && text("unit") != unit {
         return None;
     }
-    let (day, amount) = (
-        locale.date_text(text("date").parse().ok()?),
-        measure(locale, value, unit),
-    );
+    let day = locale.date_text(text("date").parse().ok()?);
+    let amount = measure(locale, value, unit);
     Some(locale.text(msg!("insights-day-title", day, group, amount)))
 }
 

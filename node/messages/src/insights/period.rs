@@ -85,7 +85,8 @@ impl Period {
     /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still
     /// running.
     pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
-        let (what, when) = (group_name(locale, group), self.words(locale));
+        let what = group_name(locale, group);
+        let when = self.words(locale);
         self.is_running(locale)
             .then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
     }
@@ -158,6 +159,7 @@ pub fn used(locale: &Locale, group: &str, amount: String, day: Date) -> String {
     if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
         return so_far;
     }
-    let (what, month) = (group_name(locale, group), month(locale, day));
+    let what = group_name(locale, group);
+    let month = month(locale, day);
     locale.text(msg!("insights-used", group, what, amount, month))
 }

@@ -145,7 +145,8 @@ impl Sheets {
         } else {
             0.0
         };
-        let (mut rest, mut x) = (text.as_str(), left);
+        let mut rest = text.as_str();
+        let mut x = left;
         while !rest.is_empty() {
             if self.y < MARGIN {
                 self.turn();
@@ -163,7 +164,9 @@ impl Sheets {
                 .set_font(Name(b"F"), SIZE)
                 .set_text_rendering_mode(mode);
             page.next_line(x, self.y).show(Str(&codes)).end_text();
-            (rest, x, self.y) = (after, left + indent, self.y - LINE);
+            rest = after;
+            x = left + indent;
+            self.y = self.y - LINE;
         }
     }
 }
@@ -172,8 +175,10 @@ impl Sheets {
 pub fn write(letters: &[Letter]) -> Vec<u8> {
     let mut sheets = Sheets::default();
     letters.iter().for_each(|letter| sheets.letter(letter));
-    let (mut pdf, mut next) = (Pdf::new(), Ref::new(1));
-    let (tree, font) = (next.bump(), embed_font(&mut pdf, &mut next, &sheets));
+    let mut pdf = Pdf::new();
+    let mut next = Ref::new(1);
+    let tree = next.bump();
+    let font = embed_font(&mut pdf, &mut next, &sheets);
     let (lang, title) = letters
         .first()
         .map(|first| (first.lang.as_str(), first.subject.as_str()))
@@ -182,7 +187,8 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
     pdf.document_info(next.bump()).title(TextStr(title));
     let mut pages = Vec::new();
     for content in sheets.pages {
-        let (id, stream) = (next.bump(), next.bump());
+        let id = next.bump();
+        let stream = next.bump();
         pdf.stream(stream, &deflated(&content.finish()))
             .filter(Filter::FlateDecode);
         let mut page = pdf.page(id);

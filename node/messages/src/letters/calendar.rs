@@ -97,7 +97,9 @@ fn first_weekday(mut day: Day, except: &[Day]) -> Day {
 
 /// Easter Sunday, by the anonymous Gregorian algorithm.
 fn easter(year: i16) -> Day {
-    let (golden, century, rest) = (year % 19, year / 100, year % 100);
+    let golden = year % 19;
+    let century = year / 100;
+    let rest = year % 100;
     let moon = (19 * golden + century - century / 4 - (8 * century + 13) / 25 + 15) % 30;
     let sunday = (32 + 2 * (century % 4) + 2 * (rest / 4) - moon - rest % 4) % 7;
     let correction = (golden + 11 * moon + 22 * sunday) / 451;

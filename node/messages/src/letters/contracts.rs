@@ -216,11 +216,9 @@ mod tests {
             ("gb", Tenancy, "2026-12-01", Medium::Post, "", ""),
             ("fr", Other, "2026-12-01", Medium::Email, "", ""),
         ] {
-            let (country, reason, renews) = (
-                country.to_owned(),
-                reason.to_owned(),
-                Day::parse("2027-02-01"),
-            );
+            let country = country.to_owned();
+            let reason = reason.to_owned();
+            let renews = Day::parse("2027-02-01");
             let notice = ContractNotice {
                 kind,
                 country,

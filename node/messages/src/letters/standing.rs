@@ -67,7 +67,8 @@ pub fn needs_reminder_first(proceeding: &Proceeding) -> bool {
 
 /// Returns for how many days the clock was paused, and the start of the current pause, if any.
 fn pauses(proceeding: &Proceeding, today: Day) -> (i64, Option<Day>) {
-    let (mut days, mut since) = (0, None);
+    let mut days = 0;
+    let mut since = None;
     for step in &proceeding.steps {
         if step.what == StepKind::Paused {
             since = Some(
@@ -85,7 +86,8 @@ fn pauses(proceeding: &Proceeding, today: Day) -> (i64, Option<Day>) {
 }
 
 pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
-    let (clock, posted) = (clock(proceeding), proceeding.posted());
+    let clock = clock(proceeding);
+    let posted = proceeding.posted();
     let (start, counted_from) = posted
         .first()
         .map_or((today, "sent"), |first| arrival(*first));
@@ -207,7 +209,8 @@ fn goes_by(proceeding: &Proceeding, by: Option<Medium>) -> bool {
 
 /// Checks that a step can come next.
 pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<(), Failure> {
-    let (id, standing) = (proceeding.reference(), on(proceeding, today));
+    let id = proceeding.reference();
+    let standing = on(proceeding, today);
     let paused_since = pauses(proceeding, today).1;
     let earliest = match step.what {
         StepKind::Sent if proceeding.newest() == 0 => None,

@@ -62,7 +62,8 @@ pub fn subject(view: &LetterJson, lang: Lang) -> String {
 
 /// When the contract ends, if this is a cancellation that still counts.
 pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
-    let (proceeding, state) = (&view.proceeding, &view.standing.state);
+    let proceeding = &view.proceeding;
+    let state = &view.standing.state;
     if proceeding.right != RightWord::Cancel || state.is_void() {
         return None;
     }
@@ -77,10 +78,8 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
 
 /// What the person can do next, and from when.
 pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
-    let (next, now) = (
-        &view.standing.next,
-        if view.is_time() { "-now" } else { "" },
-    );
+    let next = &view.standing.next;
+    let now = if view.is_time() { "-now" } else { "" };
     (*next != NextStep::Nothing).then(|| {
         say(
             view,
@@ -120,7 +119,8 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
 /// Returns the steps in the order in which they were noted, each as a day, a sentence and the
 /// step's index.
 pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
-    let (mut lines, posted) = (Vec::new(), view.proceeding.posted());
+    let mut lines = Vec::new();
+    let posted = view.proceeding.posted();
     for (place, step) in view.proceeding.steps.iter().enumerate() {
         let id = format!("letter-step-{}", step.what.word());
         if let Some(sent) = posted
@@ -177,7 +177,8 @@ pub fn own_reply_title(view: &LetterJson, lang: Lang, own: &OwnReply) -> String 
 
 /// What the person must know before a letter goes out.
 pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String> {
-    let (messages, proceeding) = (Messages::of(lang), &view.proceeding);
+    let messages = Messages::of(lang);
+    let proceeding = &view.proceeding;
     let is_unreachable =
         step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
     let is_misplaced = proceeding.is_about_contract()
@@ -251,10 +252,8 @@ pub fn reply_title(lang: Lang, reply: &LetterReply) -> String {
 
 /// How far a reply can be trusted, and what became of it.
 pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<String> {
-    let (is_filed, is_unsure) = (
-        view.proceeding.has_filed(reply),
-        !reply.sure && reply.may_answer(),
-    );
+    let is_filed = view.proceeding.has_filed(reply);
+    let is_unsure = !reply.sure && reply.may_answer();
     let notes = [
         (reply.sure && reply.may_answer()).then_some("letter-reply-sure"),
         is_unsure.then_some(match reply.matched_by {
@@ -319,12 +318,11 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
         .into_iter()
         .map(String::from_iter)
         .join("\n ");
-    let (uid, sequence) = (&view.proceeding.request, view.proceeding.steps.len());
-    let (stamp, start, end) = (
-        compact(view.standing.today),
-        compact(day),
-        compact(day.plus(1)),
-    );
+    let uid = &view.proceeding.request;
+    let sequence = view.proceeding.steps.len();
+    let stamp = compact(view.standing.today);
+    let start = compact(day);
+    let end = compact(day.plus(1));
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
          SEQUENCE:{sequence}\n\

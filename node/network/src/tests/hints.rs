@@ -75,7 +75,8 @@ async fn two_nodes_alone_give_each_other_hints_over_tcp_and_over_quic() {
 #[tokio::test]
 async fn two_persons_who_only_know_the_same_carrier_get_each_others_hints() {
     let mut carrier = Node::carrier(QUIC).await;
-    let (mut alice, mut bob) = (Node::listening(&[]).await, Node::listening(&[]).await);
+    let mut alice = Node::listening(&[]).await;
+    let mut bob = Node::listening(&[]).await;
     for (node, topic) in [(&mut alice, 3), (&mut bob, 61)] {
         node.dial(&carrier.addresses.clone())
             .await
@@ -398,7 +399,8 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
 
 #[tokio::test]
 async fn a_neighbour_that_reads_nothing_delays_no_other() {
-    let (mut slow, mut quick) = (Node::carrier(TCP).await, Node::listening(&[TCP]).await);
+    let mut slow = Node::carrier(TCP).await;
+    let mut quick = Node::listening(&[TCP]).await;
     quick.subscribe(&[2]).await;
     let wire = Wire::to(&slow.addresses[0]).await;
     let mut node = Node::listening(&[]).await;

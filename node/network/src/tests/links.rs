@@ -228,13 +228,13 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
 async fn two_nodes_that_dial_each_other_at_once_end_up_with_a_link_each() {
     for round in 0..20 {
         let transport = if round % 2 == 0 { TCP } else { QUIC };
-        let (mut a, mut b) = (
-            Node::listening(&[transport]).await,
-            Node::listening(&[transport]).await,
-        );
-        let (to_a, to_b) = (a.addresses.clone(), b.addresses.clone());
+        let mut a = Node::listening(&[transport]).await;
+        let mut b = Node::listening(&[transport]).await;
+        let to_a = a.addresses.clone();
+        let to_b = b.addresses.clone();
         let (from_a, from_b) = tokio::join!(a.dial(&to_b), b.dial(&to_a));
-        let (from_a, from_b) = (from_a.expect("connects"), from_b.expect("connects"));
+        let from_a = from_a.expect("connects");
+        let from_b = from_b.expect("connects");
         speak(&mut a, from_a, &mut b).await;
         speak(&mut b, from_b, &mut a).await;
     }

@@ -314,7 +314,8 @@ async fn one_peer_has_three_connections_and_they_are_one_link() {
 #[tokio::test]
 async fn a_large_process_still_takes_connections_and_makes_them() {
     let resident = std::hint::black_box(vec![1_u8; 300 << 20]);
-    let (mut one, other) = (Node::listening(&[TCP]).await, Node::listening(&[TCP]).await);
+    let mut one = Node::listening(&[TCP]).await;
+    let other = Node::listening(&[TCP]).await;
     one.dial(&other.addresses).await.unwrap();
     drop(resident);
 }

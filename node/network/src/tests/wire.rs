@@ -51,16 +51,15 @@ impl Wire {
     /// Like [`Self::held`], for one caller's datagrams to `/ip4/127.0.0.1/udp/PORT/quic-v1`.
     pub(super) async fn held_quic(address: &str) -> Self {
         let port: u16 = address.rsplit('/').nth(1).unwrap().parse().unwrap();
-        let (near, far) = (
-            UdpSocket::bind("127.0.0.1:0").await.unwrap(),
-            UdpSocket::bind("127.0.0.1:0").await.unwrap(),
-        );
+        let near = UdpSocket::bind("127.0.0.1:0").await.unwrap();
+        let far = UdpSocket::bind("127.0.0.1:0").await.unwrap();
         far.connect(("127.0.0.1", port)).await.unwrap();
         let own = near.local_addr().unwrap().port();
         let (open, mut gone) = watch::channel(false);
         let (frozen, _) = watch::channel(false);
         tokio::spawn(async move {
-            let (mut out, mut back) = (vec![0; 2048], vec![0; 2048]);
+            let mut out = vec![0; 2048];
+            let mut back = vec![0; 2048];
             if gone.wait_for(|open| *open).await.is_err() {
                 return;
             }

@@ -82,7 +82,8 @@ async fn cancel(context: PageContext, id: String) -> PageResult {
 }
 
 async fn close_first(context: PageContext, id: String) -> PageResult {
-    let (wish, home) = (context.call(ShowWish::new(&id)).await?, path(&id));
+    let wish = context.call(ShowWish::new(&id)).await?;
+    let home = path(&id);
     context.question(Tab::Buy, "wishes-page-close-title").show(html! {
         (back(&home, bdi(&wish.text)))
         div.top {

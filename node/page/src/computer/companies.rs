@@ -66,7 +66,8 @@ async fn listed(
     context: &PageContext,
     request: ListCompanies,
 ) -> Result<Vec<CompanyJson>, PageError> {
-    let (mut all, told) = (context.items(request).await?, Told::read(context).await?);
+    let mut all = context.items(request).await?;
+    let told = Told::read(context).await?;
     for one in &mut all {
         told.update(one);
     }
@@ -226,15 +227,14 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     all.sort_by_cached_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
     let lent = Lent::all(context).await?;
-    let (mut others, recipients) = (
-        lent.having(|it| answers(it, what)),
-        lent.recipients(|it| answers(it, what)),
-    );
+    let mut others = lent.having(|it| answers(it, what));
+    let recipients = lent.recipients(|it| answers(it, what));
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
     let names = all_of(others.iter().map(|other| company(&other.peer)));
     let is_sure = |one: &CompanyJson| sure_count(one) > 0;
-    let (shown, count) = (context.paged(&all), all.partition_point(is_sure));
+    let shown = context.paged(&all);
+    let count = all.partition_point(is_sure);
     let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
     let name = in_sentence(if is_path(what) { what } else { thing(what) });
     let possible = all.len() + recipients.len();
@@ -298,10 +298,8 @@ async fn remove(context: PageContext, name: String) -> PageResult {
 
 /// Returns a news item for the companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, now) = (
-        reader.items(ListCompanies::new().brief(true)).await?,
-        time_text::now(),
-    );
+    let mut all = reader.items(ListCompanies::new().brief(true)).await?;
+    let now = time_text::now();
     all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
     let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
     let mut new: Vec<_> = all

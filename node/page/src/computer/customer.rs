@@ -163,10 +163,8 @@ async fn to_customer(_: PageContext, id: String) -> Response {
 async fn one(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let (mut grants, name) = (
-        context.all(ListGrants::new().peer(&peer.id)).await?,
-        &peer.peer,
-    );
+    let mut grants = context.all(ListGrants::new().peer(&peer.id)).await?;
+    let name = &peer.peer;
     // The newest come first.
     grants.reverse();
     let held = grants
@@ -363,7 +361,8 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         )
         .await?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
-    let (mut fields, mut lent_once) = (Vec::new(), BTreeMap::<_, Vec<String>>::new());
+    let mut fields = Vec::new();
+    let mut lent_once = BTreeMap::<_, Vec<String>>::new();
     for one in values.into_iter().take(VALUES_SHOWN) {
         if let Some(at) = time(&one.as_of) {
             lent_once.entry(at).or_default().push(one.path.clone());

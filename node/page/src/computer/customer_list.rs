@@ -91,8 +91,10 @@ pub async fn section(
 /// Shows who was meant before anything is linked, since anybody can choose any name.
 async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     Locale::set_of_person(true);
-    let (record, who) = (asked.one("record"), asked.one("who"));
-    let (fields, up) = (context.fields_or_none(record).await?, record_path(record));
+    let record = asked.one("record");
+    let who = asked.one("who");
+    let fields = context.fields_or_none(record).await?;
+    let up = record_path(record);
     if who.is_empty() {
         return Ok(context.tell(&up, "customer-list-type-who"));
     }

@@ -42,7 +42,8 @@ pub fn routes() -> Routes {
 
 async fn table(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/companies")?;
-    let (search, purpose) = (asked.some("q"), asked.some("purpose"));
+    let search = asked.some("q");
+    let purpose = asked.some("purpose");
     if purpose.is_some() && context.is_refresh() {
         return refresh_values(&context, &asked).await;
     }
@@ -195,7 +196,8 @@ fn row(one: &ListedCustomerJson) -> Markup {
 /// A customer's name as a link to their screen. The company's own record comes before what they
 /// call themselves.
 fn named(one: &ListedCustomerJson) -> Markup {
-    let (who, recorded) = (&one.who, recorded_name(one));
+    let who = &one.who;
+    let recorded = recorded_name(one);
     html! {
         @if let Some(contact) = one.contact.as_ref().filter(|_| one.state.is_none()) {
             @let path = Url::new("/customer-list/row").part(things::parts(&contact.record).1);

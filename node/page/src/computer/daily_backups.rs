@@ -28,7 +28,8 @@ pub fn routes() -> Routes {
 }
 
 fn problem(backups: &BackupsJson) -> Option<Message> {
-    let (folder, why) = (backups.folder.as_ref()?, backups.problem.as_ref()?);
+    let folder = backups.folder.as_ref()?;
+    let why = backups.problem.as_ref()?;
     Some(msg!("node-backup-folder", folder, why = why.clone()))
 }
 

@@ -189,17 +189,16 @@ fn with_search(context: &PageContext, path: &str) -> Url {
 }
 
 async fn search(context: PageContext, wanted: FormData) -> PageResult {
-    let (words, name) = (wanted.exact("q"), wanted.exact("name"));
+    let words = wanted.exact("q");
+    let name = wanted.exact("name");
     let list = context.call(SearchDirectory::new().q(words)).await?;
     let listed = list.companies;
     let title = match listed == 0 || words.trim().is_empty() {
         true => say_text("page-directory-search"),
         false => say_text(msg!("page-companies-found", count = list.found, words)),
     };
-    let (day, lists) = (
-        locale().day(&list.date),
-        context.call(ShowDirectoryLists::new()).await?,
-    );
+    let day = locale().day(&list.date);
+    let lists = context.call(ShowDirectoryLists::new()).await?;
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
     let may_be_french = country.is_empty() || country::code(country) == Some("fr");
@@ -274,7 +273,8 @@ async fn update(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
-    let (words, name) = (wanted.exact("q"), wanted.exact("name"));
+    let words = wanted.exact("q");
+    let name = wanted.exact("name");
     let (company, [email, address, web]) = match wanted.one("pick").parse() {
         Ok(place) => {
             let picked = context

@@ -247,7 +247,8 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     let Stage::Asking { name, .. } = &*stage else {
         return Ok(());
     };
-    let (home, name) = (page.home().to_owned(), name.clone());
+    let home = page.home().to_owned();
+    let name = name.clone();
     let kind = if page.is_company() {
         NodeKind::Vendor
     } else {
@@ -424,7 +425,8 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
         Ok(found) => found,
         Err(why) => return context.tell("/first/restore", why),
     };
-    let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
+    let home = context.page.home().to_owned();
+    let passphrase = Some(typed.clone());
     let work = move || {
         let phrase = Zeroizing::new(sent.exact("words").to_owned());
         allod_home::restore(

@@ -166,10 +166,8 @@ async fn how(context: PageContext, export: String) -> PageResult {
     if !EXPORTS.contains(&export.as_str()) {
         return Ok(go("/import"));
     }
-    let (title, steps) = (
-        say_text(format!("import-from-{export}")),
-        say_text(format!("import-how-{export}")),
-    );
+    let title = say_text(format!("import-from-{export}"));
+    let steps = say_text(format!("import-how-{export}"));
     context.question(Tab::Data, &title).show(html! {
         (back("/import", "page-import-title"))
         div.top { h1 { (title) } }
@@ -347,7 +345,8 @@ async fn send(
 /// Imports a file although it contradicts known values. The form names it, since another tab may
 /// have uploaded others.
 async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
-    let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
+    let outcomes = last_outcomes(&context);
+    let place = place.parse().unwrap_or(usize::MAX);
     let outcome = outcomes
         .get(place)
         .filter(|outcome| outcome.name.trim() == sent.one("file"));
@@ -405,7 +404,8 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     let mut all: Vec<Held<'_>> = Vec::new();
     for outcome in outcomes {
         for one in outcome.read.iter().flat_map(unconfirmed) {
-            let (path, peer) = (one.path.as_str(), one.peer.as_str());
+            let path = one.path.as_str();
+            let peer = one.peer.as_str();
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
                 Some(known) => known.peers.push(peer),
@@ -512,10 +512,8 @@ async fn done(context: PageContext) -> PageResult {
         return list::ask(&context, place, waiting);
     }
     let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
-    let (read, new) = (
-        answers().count(),
-        answers().map(|answer| answer.new).sum::<u64>(),
-    );
+    let read = answers().count();
+    let new = answers().map(|answer| answer.new).sum::<u64>();
     let (passed_over, shown): (Vec<_>, Vec<_>) = outcomes
         .iter()
         .enumerate()

@@ -74,7 +74,8 @@ fn nothing_yet(id: &'static str) -> Markup {
 }
 
 fn usage(series: &Series<'_>) -> Markup {
-    let (periods, last) = (series.periods(), series.last());
+    let periods = series.periods();
+    let last = series.last();
     let is_steps = series.group == "steps";
     let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {
@@ -131,10 +132,8 @@ async fn energy(context: PageContext) -> PageResult {
 }
 
 fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
-    let (periods, december) = (
-        series.periods(),
-        series.last().last_of_year().first_of_month(),
-    );
+    let periods = series.periods();
+    let december = series.last().last_of_year().first_of_month();
     let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
     let column = |first| Column {
         short: short_month(first),

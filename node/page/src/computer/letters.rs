@@ -123,7 +123,8 @@ fn file_link(id: &str, name: &str) -> Markup {
 }
 
 async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (step, home) = (step_of(&id, &sent), path(&id));
+    let step = step_of(&id, &sent);
+    let home = path(&id);
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
     let before = if step.what == StepKind::Sent {
         sending.as_str()
@@ -196,21 +197,18 @@ pub fn follow_ups(id: &str, letter: Option<&LetterJson>) -> Markup {
 
 /// The screen of one request. For a draft, that is its letter.
 pub fn one(context: &PageContext, view: &LetterJson) -> Response {
-    let (
-        LetterJson {
-            proceeding,
-            standing,
-            ..
-        },
-        lang,
-    ) = (view, lang());
+    let LetterJson {
+        proceeding,
+        standing,
+        ..
+    } = view;
+    let lang = lang();
     let state = standing.state.clone();
     if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
-    let (asked, worded) = (standing::asked(proceeding), |id| {
-        wording::say(view, lang, id, standing.due).render()
-    });
+    let asked = standing::asked(proceeding);
+    let worded = |id| wording::say(view, lang, id, standing.due).render();
     let is_compared = matches!(
         state.known(),
         Some(RequestState::Answered | RequestState::Partly)
@@ -357,7 +355,8 @@ fn details(view: &LetterJson, place: usize) -> Markup {
 
 /// Each question of the request, and whether an answer deals with it.
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
-    let (proceeding, missing) = (&view.proceeding, &view.standing.missing);
+    let proceeding = &view.proceeding;
+    let missing = &view.standing.missing;
     let asked = standing::asked(proceeding);
     let things: Vec<&str> = proceeding
         .steps
@@ -415,10 +414,8 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// The form that files an answer, whether it is one of the mails or came another way.
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
-    let (proceeding, extended) = (
-        &view.proceeding,
-        view.standing.extendable_to.map(|_| "extended"),
-    );
+    let proceeding = &view.proceeding;
+    let extended = view.standing.extendable_to.map(|_| "extended");
     let mails = Vec::from_iter(
         proceeding
             .arrived()
@@ -466,7 +463,8 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// Renders a collapsed form for a rare step, with an explanation.
 fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
-    let (word, today) = (what.word(), view.standing.today);
+    let word = what.word();
+    let today = view.standing.today;
     let worded = |id: &str| wording::say(view, lang(), id, today).render();
     let button = worded(if what == StepKind::Withdrawn {
         "letter-close"

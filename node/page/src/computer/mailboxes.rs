@@ -225,7 +225,8 @@ fn ask_password(
 }
 
 async fn connect(context: PageContext, sent: FormData) -> PageResult {
-    let (mailbox, imap) = (sent.one("mailbox"), sent.one("imap"));
+    let mailbox = sent.one("mailbox");
+    let imap = sent.one("imap");
     // A new password for the same servers keeps the settings that this screen does not show.
     let connected = sent.exact("connected") == format!("{imap} {}", sent.one("smtp"));
     let request = AddMailbox::new(mailbox, Secret::new(sent.exact("password")))

@@ -44,7 +44,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     if !view.stage.is_pending() && view.open().next().is_none() {
         return Ok(Vec::new());
     }
-    let (title, status) = (moving::title(&view, lang()), moving::status(&view));
+    let title = moving::title(&view, lang());
+    let status = moving::status(&view);
     let only_waits = view.stage == MoveStage::Waiting && view.open().next().is_none();
     let mut item = Item::new(
         if only_waits { Rank::Ends } else { Rank::Waits },
@@ -145,12 +146,11 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
 /// `sent` is a form that was refused.
 async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
-    let (stage, followers) = (view.stage, followers(context, &view).await?);
+    let stage = view.stage;
+    let followers = followers(context, &view).await?;
     let contracts = context.items_if_any(ListContracts::new()).await?;
-    let (current, new_suppliers) = (
-        address_line(&view.current),
-        new_suppliers(context, &view).await?,
-    );
+    let current = address_line(&view.current);
+    let new_suppliers = new_suppliers(context, &view).await?;
     context.screen(Tab::Today, "moving-title").show(html! {
         div.top {
             h1 { (moving::title(&view, lang())) }
@@ -275,7 +275,8 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
     if all.is_empty() || view.stage == MoveStage::Cancelled {
         return Ok(html! {});
     }
-    let (names, has_moved) = (context.paged(&all), view.stage.has_moved());
+    let names = context.paged(&all);
+    let has_moved = view.stage.has_moved();
     let peers = if has_moved {
         crate::peers::views(context, names).await?
     } else {
@@ -356,10 +357,8 @@ fn checklist(
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
     let open = Vec::from_iter(view.open().take(LINES));
-    let (optional, done) = (
-        view.in_state(&[State::Optional]),
-        view.in_state(&[State::Sent, State::Told, State::Skipped]),
-    );
+    let optional = view.in_state(&[State::Optional]);
+    let done = view.in_state(&[State::Sent, State::Told, State::Skipped]);
     let rows = |tasks: &[&MoveTaskJson]| {
         ledger(tasks, |task| {
             row(

@@ -70,7 +70,8 @@ async fn payments(context: PageContext) -> PageResult {
         .map(|total| total.count + total.refunds)
         .sum::<u64>();
     let category = query.some("category").filter(|_| refusal.is_none());
-    let (flow, payees) = (category.map_or(Flow::Spending, Flow::of), &found.payees);
+    let flow = category.map_or(Flow::Spending, Flow::of);
+    let payees = &found.payees;
     let explanation = match flow {
         Flow::Spending => "payments-note",
         Flow::Income => "payments-note-income",
@@ -201,10 +202,8 @@ pub async fn of_records(
     let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
     let known = indexed(context, period.list_payments().record(paths)).await?;
     let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
-        let (known, text) = (
-            known.items.iter().find(|known| known.record == *record),
-            |name| text_in(fields, name),
-        );
+        let known = known.items.iter().find(|known| known.record == *record);
+        let text = |name| text_in(fields, name);
         PaymentJson {
             record: record.clone(),
             date: known.map_or_else(|| text("date"), |known| known.date.clone()),

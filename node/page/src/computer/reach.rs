@@ -83,13 +83,11 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
         return Ok(crate::framework::go("/settings"));
     };
     let ours = context.items(ListMarkets::new()).await?;
-    let (address, port) = (
-        place(&status.announce),
-        outside
-            .port
-            .map(|port| port.to_string())
-            .unwrap_or_default(),
-    );
+    let address = place(&status.announce);
+    let port = outside
+        .port
+        .map(|port| port.to_string())
+        .unwrap_or_default();
     let is_by_router = outside.router != RouterState::Off;
     let ways = html! {
         (market(context, here, &ours, typed))

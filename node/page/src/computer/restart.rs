@@ -40,7 +40,9 @@ pub fn setting(context: &PageContext) -> Markup {
 }
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
-    let (page, wanted, pass) = (&context.page, sent.one("auto") == "yes", sent.exact("pass"));
+    let page = &context.page;
+    let wanted = sent.one("auto") == "yes";
+    let pass = sent.exact("pass");
     let wrong = if wanted == page.uses_keyring() {
         None
     } else if wanted {

@@ -26,10 +26,8 @@ pub fn search_box(value: &str) -> Markup {
 pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let answer = indexed(context, Search::new(words).limit(LINES)).await?;
     let lent = Lent::all(context).await?;
-    let (mine, others) = (
-        own_details(context).await?,
-        companies::without_allod(context).await?,
-    );
+    let mine = own_details(context).await?;
+    let others = companies::without_allod(context).await?;
     let elsewhere = |path: &str| {
         mine.iter()
             .find(|own| own.path == path)
@@ -49,7 +47,8 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     } else {
         Markup::default()
     };
-    let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
+    let count = screens.len() + found.len();
+    let is_all = answer.items.len() < LINES;
     context.screen(Tab::Data, words.to_owned()).show(html! {
         (back("/data", "page-place-data"))
         (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
@@ -61,7 +60,8 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
             @for field in found {
                 @let path = &field.path;
                 @let (kind, _, name) = parts(path);
-                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(&locale(), &field.beside));
+                @let holders = lent.holders(path).len() + elsewhere(path);
+                @let beside = beside(&locale(), &field.beside);
                 li {
                     div.row {
                         a.yours href=(record_path(path)) {

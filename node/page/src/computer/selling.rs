@@ -177,7 +177,8 @@ fn more(list: Url, next: Option<String>) -> Markup {
 
 async fn one(context: PageContext, id: String) -> PageResult {
     let offer = fetch(&context, &id).await?;
-    let (here, is_standing) = (|| path(&offer.offer), offer.followers.is_some());
+    let here = || path(&offer.offer);
+    let is_standing = offer.followers.is_some();
     let is_untried = offer
         .markets
         .iter()
@@ -218,10 +219,8 @@ async fn one(context: PageContext, id: String) -> PageResult {
 fn content(offer: &OwnOfferJson) -> Markup {
     let file = OfferFile::of(offer);
     let asks = labels(&locale(), &file.asks);
-    let (purpose, span) = (
-        purpose_name(&locale(), file.purpose.as_text()),
-        form::span(file.keeps.as_text()),
-    );
+    let purpose = purpose_name(&locale(), file.purpose.as_text());
+    let span = form::span(file.keeps.as_text());
     html! {
         dl.record {
             (detail("offers-column-price", selling::price(lang(), &offer.file)))
@@ -259,7 +258,8 @@ fn criterion(one: &Criterion) -> Markup {
         .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
         .chain(one.is.iter().map(|is| ("is", things::read(&locale(), is))))
         .map(|(bound, value)| msg!(format!("offers-bound-{bound}"), value));
-    let (label, bounds) = (answers::label(lang(), answer), all_of(bounds));
+    let label = answers::label(lang(), answer);
+    let bounds = all_of(bounds);
     let unit = format!("offers-unit-{}", answers::key(answer));
     html! {
         (msg!("offers-criterion", label, bounds))

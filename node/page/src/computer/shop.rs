@@ -33,7 +33,8 @@ pub async fn today(context: &PageContext) -> PageResult {
         waiting.map_err(|error| context.trouble(&error))?;
     let (of_checks, no_backup) = checks::on_today(context).await?;
     items.extend(of_checks);
-    let (mut asks, mut doubted) = (Vec::new(), Vec::new());
+    let mut asks = Vec::new();
+    let mut doubted = Vec::new();
     for id in &known.asks {
         asks.push(from_its_shard(context, id, ShowAsk::new(id)).await?.1.ask);
     }
@@ -121,7 +122,8 @@ async fn from_its_shard<R: Typed>(
     id: &str,
     request: R,
 ) -> Result<(Option<u8>, R::Answer), PageError> {
-    let (shard, client) = (context.shard_of(id).await?, context.client.afresh());
+    let shard = context.shard_of(id).await?;
+    let client = context.client.afresh();
     shard.into_iter().for_each(|shard| client.keep_to(shard));
     Ok((
         shard,

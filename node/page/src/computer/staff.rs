@@ -44,10 +44,8 @@ pub fn routes() -> Routes {
 
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let (logins, page) = (
-        context.items(ListStaff::new()).await?,
-        context.call(ShowStaffPage::new()).await?,
-    );
+    let logins = context.items(ListStaff::new()).await?;
+    let page = context.call(ShowStaffPage::new()).await?;
     let own = own_details(&context).await?;
     context.screen(Tab::Settings, "staff-title").show(html! {
         (back("/settings", "page-place-settings"))
@@ -73,7 +71,8 @@ async fn show(context: PageContext) -> PageResult {
             (Field::text("name", "staff-name", ""))
             (choice_group("staff-role", html! {
                 @for role in Role::iter().map(Role::as_str) {
-                    @let (title, how) = (say(format!("staff-role-{role}")), say(format!("staff-role-{role}-how")));
+                    @let title = say(format!("staff-role-{role}"));
+                    @let how = say(format!("staff-role-{role}-how"));
                     (Choice::radio("role", role, role).required(true).titled(title, how))
                 }
             }))
@@ -196,7 +195,8 @@ async fn certificate(State(page): State<Page>) -> Response {
 
 async fn audit(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let (customer, by) = (asked.some("customer"), asked.some("by"));
+    let customer = asked.some("customer");
+    let by = asked.some("by");
     let meant = match customer {
         Some(words) => Some(
             only_match(&context, words)

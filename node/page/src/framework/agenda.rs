@@ -47,7 +47,8 @@ impl Agenda {
             .into_iter()
             .map(|mark| (mark.item, mark.until.and_then(|day| day.parse().ok())))
             .collect();
-        let (mut agenda, today) = (Self::default(), locale().day_ahead(0));
+        let mut agenda = Self::default();
+        let today = locale().day_ahead(0);
         order(&mut items, today);
         for item in items {
             match marks.get(&item.id()) {
@@ -148,7 +149,8 @@ fn fold(items: &[Item], today: Date) -> (Vec<&Item>, Vec<&Item>) {
 fn entry(context: &PageContext, item: &Item, caveats: &mut Vec<&'static str>) -> Markup {
     let caveat = item.caveat.filter(|caveat| !caveats.contains(caveat));
     caveats.extend(caveat);
-    let (id, later) = (item.id(), item.back_on(locale().day_ahead(0)));
+    let id = item.id();
+    let later = item.back_on(locale().day_ahead(0));
     let title = format!("item-{id}");
     let controls = html! {
         @match item.controls() {

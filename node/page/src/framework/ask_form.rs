@@ -111,7 +111,8 @@ impl Wish {
                 .flat_map(|thing| thing.1)
                 .collect()
         };
-        let (mut selectors, mut optional) = (chosen("needed"), chosen("optional"));
+        let mut selectors = chosen("needed");
+        let mut optional = chosen("optional");
         for (name, need) in OWN.into_iter().filter(|(name, _)| sent.has(name)) {
             let own = own_selector(sent.one(name))?;
             if !selectors.contains(&own) && !optional.contains(&own) {
@@ -184,7 +185,8 @@ pub fn fields(sent: &FormData) -> Markup {
         }
         (choice_group("page-asking-days", html! {
             @for days in DAYS {
-                @let (id, value) = (format!("days{days}"), days.to_string());
+                @let id = format!("days{days}");
+                @let value = days.to_string();
                 (Choice::radio("days", &id, &value)
                     .checked(sent.one_or("days", USUAL_DAYS) == value)
                     .label(say(format!("page-asking-days-{days}"))))

@@ -163,7 +163,8 @@ pub async fn all<T: DeserializeOwned + 'static>(
     call: allod_api::Call<Items<T>>,
     most: usize,
 ) -> Result<Vec<T>, ClientError> {
-    let (mut found, mut after) = (Vec::new(), None::<String>);
+    let mut found = Vec::new();
+    let mut after = None::<String>;
     loop {
         let page = client
             .call(call.to_call().page(1_000, after.as_deref()))

@@ -49,10 +49,8 @@ pub struct PageContext {
 impl PageContext {
     fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
         let headers = &parts.headers;
-        let (employee, is_refresh) = (
-            parts.extensions.get::<Arc<Employee>>().cloned(),
-            headers.contains_key(BY_ITSELF),
-        );
+        let employee = parts.extensions.get::<Arc<Employee>>().cloned();
+        let is_refresh = headers.contains_key(BY_ITSELF);
         let Visit {
             token,
             said,
@@ -71,13 +69,12 @@ impl PageContext {
             Uri::default()
         };
         let query = FormData::of_query(&parts.uri);
-        let (shard, client) = (
-            parts.extensions.get().map(|OnShard(shard)| *shard),
-            page.client().afresh(),
-        );
+        let shard = parts.extensions.get().map(|OnShard(shard)| *shard);
+        let client = page.client().afresh();
         let client = client.acting_for(employee.as_ref().map(|one| one.login.clone()));
         shard.into_iter().for_each(|shard| client.keep_to(shard));
-        let (page, headers) = (page.clone(), headers.clone());
+        let page = page.clone();
+        let headers = headers.clone();
         Some((
             Self {
                 page,

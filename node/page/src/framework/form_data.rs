@@ -49,7 +49,8 @@ impl FormData {
     pub async fn with_files(
         mut form: Multipart,
     ) -> Result<(Self, Vec<(String, Bytes)>), MultipartError> {
-        let (mut sent, mut files) = (Self::default(), Vec::new());
+        let mut sent = Self::default();
+        let mut files = Vec::new();
         while let Some(field) = form.next_field().await? {
             match field
                 .file_name()

@@ -65,7 +65,8 @@ impl Use {
     /// Tells several reports as one. It gives no count, since one look can cause a report for each
     /// loan.
     fn tell(&self, since: Time, last: Time) -> Markup {
-        let (peer, things) = (&self.peer, mention(&self.selectors));
+        let peer = &self.peer;
+        let things = mention(&self.selectors);
         let id = match self.is_download {
             true => "page-happened-downloaded",
             false if self.selectors.is_empty() => "page-happened-used-unknown",
@@ -174,7 +175,8 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     let facts = &entry.summary_of.facts;
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
     let by_rule = fact("by") == "rule";
-    let (line, names) = (entry.summary_of.id.as_str(), fact("recipients"));
+    let line = entry.summary_of.id.as_str();
+    let names = fact("recipients");
     let id = match (line.strip_suffix("-naming").unwrap_or(line), ours) {
         ("log-passed", false) => "page-happened-passed",
         ("log-used" | "log-used-and-kept", false) => "page-happened-used",
@@ -269,7 +271,8 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         .unwrap_or_default()
         / selectors.len().max(1) as u64)
         .max(1);
-    let (peer, kept) = (&entry.peer, listed("kept"));
+    let peer = &entry.peer;
+    let kept = listed("kept");
     let downloaded = listed("downloaded");
     if !downloaded.is_empty() {
         let said = say(msg!(
@@ -367,7 +370,8 @@ pub fn list(events: &[Event]) -> Markup {
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     let peer = asked.some("peer");
-    let (skipped, overview) = (context.skipped(), context.overview().await?);
+    let skipped = context.skipped();
+    let overview = context.overview().await?;
     let words = asked.one("q").to_lowercase();
     let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = words.render().0;

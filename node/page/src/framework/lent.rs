@@ -182,7 +182,8 @@ pub fn is_running(grant: &GrantJson) -> bool {
 pub fn covers(selector: &str, path: &str) -> bool {
     selector == path
         || selector.contains('*') && {
-            let ((kind, id, field), (path_kind, _, path_field)) = (parts(selector), parts(path));
+            let (kind, id, field) = parts(selector);
+            let (path_kind, _, path_field) = parts(path);
             (kind, id, field) == (path_kind, "*", path_field)
         }
 }

@@ -342,7 +342,8 @@ pub struct Reader {
 
 impl Reader {
     pub fn of(context: &PageContext) -> Self {
-        let (page, client) = (context.page.clone(), context.client.clone());
+        let page = context.page.clone();
+        let client = context.client.clone();
         Self {
             page,
             client,

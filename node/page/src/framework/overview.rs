@@ -65,7 +65,8 @@ pub type Cache = Mutex<Option<Arc<Overview>>>;
 impl PageContext {
     /// All companies as they are now.
     pub async fn overview(&self) -> Result<Arc<Overview>, PageError> {
-        let (mut own, mut of_a_shard) = (self.page.0.overview.lock().await, None);
+        let mut own = self.page.0.overview.lock().await;
+        let mut of_a_shard = None;
         // Another shard counts its revisions anew at each start, which this node would not notice.
         let cached = if self.shard.is_some() {
             &mut of_a_shard

@@ -76,7 +76,8 @@ pub fn leading_to(shard: Option<u8>, markup: &Markup) -> Markup {
     if shard.is_none() {
         return markup.clone();
     }
-    let (mut rewritten, mut is_address) = (Vec::new(), false);
+    let mut rewritten = Vec::new();
+    let mut is_address = false;
     for piece in markup.0.split('"') {
         rewritten.push(if is_address && piece.starts_with('/') {
             on_shard(shard, piece)

@@ -54,7 +54,8 @@ fn row(grant: &GrantJson) -> Markup {
 async fn confirm(context: PageContext, id: String) -> PageResult {
     let grant = context.call(ShowGrant::new(&id).brief(true)).await?.grant;
     let context = context.about(&grant.peer).await;
-    let (peer, (_, action)) = (&grant.peer, words(&grant));
+    let peer = &grant.peer;
+    let (_, action) = words(&grant);
     let (title, outcome) = match (grant.is_gift(), is_active(&grant)) {
         (true, true) => ("page-refuse-title", "page-refuse-what"),
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),

@@ -43,7 +43,8 @@ pub fn question(
 }
 
 pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
-    let (typed, markets) = (sent.one("text"), sent.all("market"));
+    let typed = sent.one("text");
+    let markets = sent.all("market");
     let why = match context
         .try_call(RetryCode::new(typed).markets(&markets[..]))
         .await

@@ -16,7 +16,8 @@ pub fn short(view: &PeerJson) -> Option<Markup> {
 /// Renders the note, with what the person can do about her loans and her request. It is empty for
 /// other companies.
 pub fn note(view: &PeerJson) -> Markup {
-    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else {
+    let peer = &view.peer;
+    let Some(notice) = &view.unrecognised else {
         return Markup::default();
     };
     html! {

@@ -73,7 +73,8 @@ pub fn short(peer: &PeerJson) -> Option<Markup> {
 
 /// Renders the note for a company's page, if a revocation has not reached it.
 pub fn note(peer: &PeerJson) -> Option<Markup> {
-    let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
+    let name = &peer.peer;
+    let untold = peer.untold.as_ref()?;
     let progress = Progress::of_untold(untold).with(peer);
     let is_wait = progress.may_go_to_copy() || progress.because == Some(Hindrance::Paused);
     let advice = if is_wait {
@@ -96,7 +97,8 @@ pub fn note(peer: &PeerJson) -> Option<Markup> {
 
 /// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, now) = (reader.items(ListUntold::new()).await?, time_text::now());
+    let all = reader.items(ListUntold::new()).await?;
+    let now = time_text::now();
     let is_news = |one: &UntoldPeerJson| {
         one.untold
             .readable_until

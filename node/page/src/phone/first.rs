@@ -62,7 +62,8 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
     if !context.page.host().is_first_visit() {
         return Ok(go("/"));
     }
-    let (code, other) = (given.some("text"), lang().pick(Lang::French, Lang::English));
+    let code = given.some("text");
+    let other = lang().pick(Lang::French, Lang::English);
     let markets = code.map(markets_of);
     let name = hinted("page-first-name", "page-first-name-where");
     let content = html! {

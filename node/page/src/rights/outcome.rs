@@ -97,7 +97,8 @@ pub fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
                                 p { (msg!(id, ..facts(&one.kind, one.records))) }
                             }
                             @for one in &part.kept {
-                                @let (until, ground) = (locale().day(&one.until), &one.ground);
+                                @let until = locale().day(&one.until);
+                                @let ground = &one.ground;
                                 p { (msg!(one.message(), until, ground, ..facts(&one.kind, one.records))) }
                             }
                         }
@@ -113,7 +114,8 @@ pub fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
 
 /// What the answer to a request did, and on the person's side what it brought.
 pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, PageError> {
-    let (outcome, is_ours) = (&request.outcome, request.is_ours());
+    let outcome = &request.outcome;
+    let is_ours = request.is_ours();
     let peer = &request.who;
     let values = if is_ours && outcome.given.is_some() {
         values(context, &request.request).await?
@@ -205,7 +207,8 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
             p { (msg!("page-answer-yours", peer)) }
             ul.ledger {
                 @for fields in context.paged(&records) {
-                    @let (kind, record) = (kind_of(fields), record_of(&fields[0]));
+                    @let kind = kind_of(fields);
+                    @let record = record_of(&fields[0]);
                     @let original = by_path
                         .get(format!("{record}/copy_of").as_str())
                         .map_or(kind, |of| parts(of.value.as_text()).0);
@@ -329,11 +332,9 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (all, ticked, peer) = (
-        lendable(values(&context, &id).await?),
-        sent.all("what"),
-        sent.one("peer"),
-    );
+    let all = lendable(values(&context, &id).await?);
+    let ticked = sent.all("what");
+    let peer = sent.one("peer");
     let paths = all
         .iter()
         .filter(|one| ticked.contains(&column_of(one).as_str()))
@@ -366,7 +367,8 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
 }
 
 async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult {
-    let (who, record) = (sent.one("who"), sent.one_or("record", ME));
+    let who = sent.one("who");
+    let record = sent.one_or("record", ME);
     let peer = context.peer(who).await?;
     let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
     things::use_their_labels(&fields);

@@ -8,7 +8,8 @@ use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
 
 /// Nothing is ticked, unless the company ticked it in the form that it `sent`.
 pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Markup {
-    let (ticked, words) = (sent.all("include"), sent.one("q"));
+    let ticked = sent.all("include");
+    let words = sent.one("q");
     let GuessesJson {
         probable,
         more,

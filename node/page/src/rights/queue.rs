@@ -72,10 +72,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             && at.is_some_and(|at| time_text::now().since(at) < NEAR)
     };
     let answers = ours.iter().filter(is_new).map(|one| {
-        let (title, right) = (
-            msg!(format!("page-request-is-{}", one.state), peer = &one.who),
-            one.right.message("right"),
-        );
+        let title = msg!(format!("page-request-is-{}", one.state), peer = &one.who);
+        let right = one.right.message("right");
         Item::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
             .cause(&one.state)
             .notice(title, say_text(right))
@@ -234,7 +232,9 @@ pub async fn one(
         }
         @if request.corrects_check() { (remark("checked-needs-new")) }
         @for one in &preview.recipients {
-            @let (name, site, things) = (&one.name, &one.site, mention_theirs(&one.passed));
+            @let name = &one.name;
+            @let site = &one.site;
+            @let things = mention_theirs(&one.passed);
             (bold_line(msg!("recipients-to-tell", name, site, things, day = one.passed_at)))
         }
         (systems(&preview.systems, &preview.waiting_for))
@@ -257,7 +257,8 @@ fn form(
         ..Field::text(name, say(format!("page-queue-{name}")), sent.one(name))
     };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
-        let (id, is_checked) = (format!("{name}-{value}"), sent.all(name).contains(&value));
+        let id = format!("{name}-{value}");
+        let is_checked = sent.all(name).contains(&value);
         Choice::new(kind, name, &id, value)
             .required(kind == "radio")
             .checked(is_checked)
@@ -332,18 +333,14 @@ async fn sign(
         Ok(outcome) => outcome,
         Err(error) => return Ok(Err(context.refusal(&error)?.render())),
     };
-    let (is_yes, by_hand) = (
-        matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly),
-        sent.one("by_hand") == "yes",
-    );
+    let is_yes = matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly);
+    let by_hand = sent.one("by_hand") == "yes";
     if is_yes {
-        let (guesses, seen) = (
-            preview(context, id, Some(sent))
-                .await?
-                .unlinked
-                .unwrap_or_default(),
-            sent.all("seen"),
-        );
+        let guesses = preview(context, id, Some(sent))
+            .await?
+            .unlinked
+            .unwrap_or_default();
+        let seen = sent.all("seen");
         if guesses
             .probable
             .iter()

@@ -57,8 +57,10 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     if let Some(what) = wanted.some("has") {
         context.hand_over(Handover::Having(what)).await?;
     }
-    let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
-    let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
+    let overview = context.overview().await?;
+    let lent = Lent::all(&context).await?;
+    let asks = &overview.asks;
+    let words = wanted.one("q").to_lowercase();
     let holdings = BTreeMap::from_iter(
         lent.by_company()
             .into_iter()
@@ -224,7 +226,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let holding = lent.by_company().pop();
     let values = values(&context, &lent).await?;
     let values = apart_by_age(&lent, &values);
-    let (count, here) = (values.len(), company_path(&name));
+    let count = values.len();
+    let here = company_path(&name);
     let heard = locale().when(&peer.last_seen);
     let state = standing(&peer).filter(|_| {
         peer.state != PeerState::Paired || peer.untold.is_none() && peer.unrecognised.is_none()
@@ -371,7 +374,8 @@ fn why(lent: &Lent, holding: &Holding) -> Markup {
 /// Gathers the values, but never joins the current part of an address with a part that was lent
 /// once.
 fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thing> {
-    let (following, mut groups) = (lent.following(), BTreeMap::<_, Vec<_>>::new());
+    let following = lent.following();
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
     for (selector, value) in values {
         let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
         let loans = lent

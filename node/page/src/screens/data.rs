@@ -203,13 +203,12 @@ fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, St
     match day_title(&locale(), parts(record).0, |name| text_in(fields, name)) {
         Some(title) => (title, things::shortened(&value("source"))),
         None => {
-            let (name, more) = (name_of(record, value), beside(&locale(), fields));
-            let (date, is_dated) = (
-                value("date"),
-                ["from", "date"]
-                    .into_iter()
-                    .any(|field| value(field) == name),
-            );
+            let name = name_of(record, value);
+            let more = beside(&locale(), fields);
+            let date = value("date");
+            let is_dated = ["from", "date"]
+                .into_iter()
+                .any(|field| value(field) == name);
             let more = more
                 .split(", ")
                 .filter(|part| !is_dated || *part != date)
@@ -307,7 +306,9 @@ async fn record(context: PageContext, path: String) -> PageResult {
     } else {
         (format!("/data/{kind}"), kind_label(&locale(), kind))
     };
-    let (mut shown, mut technical, mut is_marked) = (Vec::new(), Vec::new(), false);
+    let mut shown = Vec::new();
+    let mut technical = Vec::new();
+    let mut is_marked = false;
     for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
         let holders = holders_among(&others, &as_changed(field, versions));
         let is_lent = !lent.holders(&field.path).is_empty();
@@ -470,21 +471,16 @@ fn one_field(
 ) -> Markup {
     let path = &field.path;
     let (kind, _, name) = parts(path);
-    let (label, value) = (
-        field_label(&locale(), kind, name),
-        things::value(&locale(), field),
-    );
-    let (holders, told) = (
-        lent.holders(path),
-        Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)),
-    );
-    let (group, input) = (format!("field{place}"), format!("value{place}"));
+    let label = field_label(&locale(), kind, name);
+    let value = things::value(&locale(), field);
+    let holders = lent.holders(path);
+    let told = Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer));
+    let group = format!("field{place}");
+    let input = format!("value{place}");
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = editable(field);
-    let (count, recipients) = (
-        holders.len() + sure,
-        lent.recipients(|selector| covers(selector, path)),
-    );
+    let count = holders.len() + sure;
+    let recipients = lent.recipients(|selector| covers(selector, path));
     let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
         details name=(group) {

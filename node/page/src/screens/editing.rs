@@ -70,13 +70,15 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
             sent.one("is"),
         ),
     };
-    let (then, fields) = (record_path(&path), [(path, value)]);
+    let then = record_path(&path);
+    let fields = [(path, value)];
     let answer = write_labelled(&context, &fields, sent.some("what"), &then).await?;
     Ok(context.tell(&then, saved(&answer, &fields)))
 }
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
-    let (fields, then) = (sent.filled(""), context.query.then());
+    let fields = sent.filled("");
+    let then = context.query.then();
     if fields.is_empty() {
         Ok(go(then))
     } else {
@@ -86,10 +88,8 @@ async fn set_again(context: PageContext, sent: FormData) -> PageResult {
 
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
-    let (wanted, plain) = (
-        words.to_lowercase(),
-        allod_formats::import::field_name(words),
-    );
+    let wanted = words.to_lowercase();
+    let plain = allod_formats::import::field_name(words);
     let known = things::schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
         let labelled = schema
@@ -228,7 +228,8 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 
 /// Saves the person's own details from any form that asks for them.
 async fn me(context: PageContext, sent: FormData) -> PageResult {
-    let (fields, then) = (sent.filled(&format!("{ME}/")), context.query.then());
+    let fields = sent.filled(&format!("{ME}/"));
+    let then = context.query.then();
     if fields.is_empty() {
         return Ok(go(&then));
     }

@@ -115,7 +115,8 @@ async fn form(
     sent: &FormData,
     ticked: &[&str],
 ) -> PageResult {
-    let (name, wanted) = (&peer.peer, sent.one("purpose"));
+    let name = &peer.peer;
+    let wanted = sent.one("purpose");
     let (things, lent) = offered(context, peer, wanted).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
     context.question(Tab::Companies, "page-lend-link").show(html! {
@@ -157,7 +158,8 @@ async fn form(
 }
 
 fn item(place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
-    let (id, value) = (format!("thing{place}"), thing.selectors.join(" "));
+    let id = format!("thing{place}");
+    let value = thing.selectors.join(" ");
     let unticked = html! { (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) } };
     let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
     choice.thing(
@@ -199,7 +201,8 @@ fn until(name: &str, sent: &FormData) -> Markup {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (peer, selectors) = (context.peer(&id).await?, sent.words("lend"));
+    let peer = context.peer(&id).await?;
+    let selectors = sent.words("lend");
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.one_or("day", sent.one("until"));
     let until = locale().end_of_day(day).filter(|_| day != "never");

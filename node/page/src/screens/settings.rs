@@ -396,10 +396,8 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let (action, by_words) = (
-        context.to(Url::new("/open").with("then", &context.query.then())),
-        !words.is_empty(),
-    );
+    let action = context.to(Url::new("/open").with("then", &context.query.then()));
+    let by_words = !words.is_empty();
     let wrong_pass = wrong.filter(|_| !by_words);
     let is_protected = context.page.host().is_protected();
     let content = html! {

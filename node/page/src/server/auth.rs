@@ -263,7 +263,8 @@ fn judge(page: &Page, request: &Request) -> Verdict {
             .and_then(|value: &HeaderValue| value.to_str().ok())
             == Some(expected)
     };
-    let (path, auth) = (request.uri().path(), page.auth());
+    let path = request.uri().path();
+    let auth = page.auth();
     let ticket = path.strip_prefix("/in/");
     if !is(HOST, &host) {
         let is_local = is(HOST, &format!("localhost:{}", page.place().port));
@@ -304,10 +305,8 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
         // A stray request must not learn what runs here.
         Verdict::Elsewhere => StatusCode::NOT_FOUND.into_response(),
         Verdict::Launched => {
-            let (host, query) = (
-                page.place().host(),
-                request.uri().query().unwrap_or_default(),
-            );
+            let host = page.place().host();
+            let query = request.uri().query().unwrap_or_default();
             Redirect::to(&format!(
                 "http://{host}/in/{}?launched=true&{query}",
                 page.auth().ticket()

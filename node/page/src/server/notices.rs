@@ -50,7 +50,8 @@ impl Page {
         let (title, line, action) = self
             .locale()
             .sync_scope(|| (title.text(), line.text(), say_text("page-open")));
-        let (page, runtime) = (self.clone(), Handle::current());
+        let page = self.clone();
+        let runtime = Handle::current();
         // Not a task of the runtime, which would wait for it when the node stops.
         let _ = std::thread::Builder::new()
             .name("notification".to_owned())
@@ -109,13 +110,12 @@ impl Page {
                 .chain(ending)
                 .collect();
             let items = self.locale().scope(Agenda::of(&reader, items)).await.open;
-            let (now, last) = (
-                time_text::now(),
-                self.place()
-                    .reminded
-                    .as_deref()
-                    .and_then(time_text::parse_rfc3339),
-            );
+            let now = time_text::now();
+            let last = self
+                .place()
+                .reminded
+                .as_deref()
+                .and_then(time_text::parse_rfc3339);
             let chosen = told.choose(
                 items,
                 is_complete,
@@ -139,7 +139,8 @@ impl Page {
 
     async fn tell_of_asks(&self) {
         // An id that the node does not know makes it send all that it still has.
-        let (mut last, mut told) = ("start".to_owned(), HashMap::<u64, Instant>::new());
+        let mut last = "start".to_owned();
+        let mut told = HashMap::<u64, Instant>::new();
         let names = RandomState::new();
         loop {
             let mut events = self.client().watch(Some(&last)).await;
@@ -256,7 +257,8 @@ impl Told {
         is_complete: bool,
         mut is_week_over: bool,
     ) -> Vec<Item> {
-        let (pressing, mut weekly) = (take(&mut self.pressing), take(&mut self.weekly));
+        let pressing = take(&mut self.pressing);
+        let mut weekly = take(&mut self.weekly);
         items.retain(|item| {
             let Some((title, line)) = &item.notice else {
                 return false;

@@ -96,7 +96,9 @@ impl Moment {
 impl Sessions {
     /// Begins a session, and returns its cookie. A role that this program does not know gets none.
     fn begin(&self, login: LoginJson, is_of_proxy: bool) -> Option<String> {
-        let (role, id, now) = (login.role.known()?, letters(), Moment::now());
+        let role = login.role.known()?;
+        let id = letters();
+        let now = Moment::now();
         let employee = Employee {
             login: login.login,
             name: login.name,
@@ -124,7 +126,8 @@ impl Sessions {
 
     /// The employee of a request's cookie, and whether the proxy began that session.
     fn find(&self, headers: &HeaderMap, is_click: bool) -> Option<(Arc<Employee>, bool)> {
-        let (id, mut sessions) = (cookie(headers, COOKIE_NAME)?, locked(&self.0));
+        let id = cookie(headers, COOKIE_NAME)?;
+        let mut sessions = locked(&self.0);
         sessions.retain(|session| {
             session.clicked.elapsed() < IDLE_MAX && session.began.elapsed() < SESSION_MAX
         });
@@ -202,10 +205,8 @@ async fn by_role(
 }
 
 async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> Response {
-    let (method, lease) = (
-        request.method().clone(),
-        door.page.auth().lease.get().filter(|it| it.is_of_shard()),
-    );
+    let method = request.method().clone();
+    let lease = door.page.auth().lease.get().filter(|it| it.is_of_shard());
     let answer = door.page.locale().scope(async {
         if method.is_safe() && roles::PUBLIC.contains(&request.uri().path()) {
             return next.run(request).await;
@@ -227,11 +228,10 @@ async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> R
 
 impl Door {
     async fn answer(&self, request: Request, next: Next) -> Response {
-        let (headers, is_safe) = (request.headers().clone(), request.method().is_safe());
-        let (path, sessions) = (
-            request.uri().path().to_owned(),
-            self.page.kept::<Sessions>(),
-        );
+        let headers = request.headers().clone();
+        let is_safe = request.method().is_safe();
+        let path = request.uri().path().to_owned();
+        let sessions = self.page.kept::<Sessions>();
         if !is_safe && !is_from_our_page(&headers) {
             return notice(StatusCode::FORBIDDEN, "staff-foreign");
         }
@@ -286,7 +286,8 @@ impl Door {
         if body.size_hint().exact().is_none() {
             let page = self.page.clone();
             let pieces = body.into_data_stream().then(move |piece| {
-                let (page, employee) = (page.clone(), Arc::clone(&employee));
+                let page = page.clone();
+                let employee = Arc::clone(&employee);
                 async move {
                     confirm(&page, &employee)
                         .await
@@ -333,12 +334,13 @@ impl Door {
 
     async fn sign_in(&self, request: Request, then: &str) -> Response {
         let (head, body) = request.into_parts();
-        let (from, headers) = (
-            head.extensions.get::<CallerAddress>().copied(),
-            head.headers.clone(),
-        );
+        let from = head.extensions.get::<CallerAddress>().copied();
+        let headers = head.headers.clone();
         let body = tokio::time::timeout(FORM_WITHIN, to_bytes(body, FORM_MAX_BYTES)).await;
-        let (Some(CallerAddress(from)), Ok(Ok(body))) = (from, body) else {
+        let Some(CallerAddress(from)) = from else {
+            return go(SIGN_IN);
+        };
+        let Ok(Ok(body)) = body else {
             return go(SIGN_IN);
         };
         report(&head.extensions, Stage::Complete);

@@ -57,12 +57,11 @@ impl Upload {
         };
         let runtime = Handle::current();
         let read = move || {
-            let (mut upload, opener) = (Self::default(), Opener::default());
+            let mut upload = Self::default();
+            let opener = Opener::default();
             while let Ok(Some(field)) = runtime.block_on(form.next_field()) {
-                let (is_kind, name) = (
-                    field.name() == Some("kind"),
-                    field.file_name().unwrap_or_default().to_owned(),
-                );
+                let is_kind = field.name() == Some("kind");
+                let name = field.file_name().unwrap_or_default().to_owned();
                 let mut body = Arriving {
                     field,
                     runtime: &runtime,

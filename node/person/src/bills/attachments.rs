@@ -184,15 +184,11 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
     // copy is kept too.
     if sender.proven && came_from_another(api, &item.record, &sender.sender).await? {
         original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
-        (item.record, item.identity.given) = (
-            paper::record_of(&original),
-            Some(format!("sha256:{original}")),
-        );
+        item.record = paper::record_of(&original);
+        item.identity.given = Some(format!("sha256:{original}"));
     }
-    let (mark, record) = (
-        fingerprint(original.as_bytes()),
-        paper::record_of(&original),
-    );
+    let mark = fingerprint(original.as_bytes());
+    let record = paper::record_of(&original);
     if api.row::<SeenFiles>().await?.files.contains(&mark) {
         return Ok(ImportOutcome::Known);
     }
@@ -274,13 +270,12 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
 /// Turns the waiting documents into documents, which those who borrow documents then get. Returns
 /// how many.
 async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
-    let (turn, mut accepted) = (api.kept::<ImportLock>(), 0);
+    let turn = api.kept::<ImportLock>();
+    let mut accepted = 0;
     let _turn = turn.0.lock().await;
     for id in request.documents {
-        let (waiting, record) = (
-            record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?,
-            record_path(&format!("{DOCUMENT_KIND}/{id}"))?,
-        );
+        let waiting = record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?;
+        let record = record_path(&format!("{DOCUMENT_KIND}/{id}"))?;
         if !exists(&api, &waiting).await? {
             continue;
         }
@@ -319,7 +314,8 @@ async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
 
 /// Whether a mail brought this document, and was not confirmed as this sender's.
 async fn came_from_another(api: &Api, record: &RecordPath, sender: &str) -> Reply<bool> {
-    let (id, sender) = (record.id.to_string(), sender.to_owned());
+    let id = record.id.to_string();
+    let sender = sender.to_owned();
     with_index(api, move |index| {
         let mut records = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND]
             .into_iter()

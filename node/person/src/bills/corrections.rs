@@ -21,7 +21,9 @@ use crate::companies::stored_record;
 
 /// Writes the corrected values in one step. An empty value removes its field.
 pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Reply<()> {
-    let (record, mut values, mut emptied) = (document.record(), Vec::new(), Vec::new());
+    let record = document.record();
+    let mut values = Vec::new();
+    let mut emptied = Vec::new();
     for (name, text) in &correction.values {
         let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
         let (name, of) = known
@@ -146,7 +148,8 @@ pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Repl
             return Err(NodeRefusal::DocumentsNotJoined {}.into());
         }
     }
-    let (id, other) = (paper.id.clone(), other.map(|other| other.id.clone()));
+    let id = paper.id.clone();
+    let other = other.map(|other| other.id.clone());
     api.change_row(move |joins: &mut Joins| drop(joins.0.insert(id, other)))
         .await
         .map(drop)
@@ -154,7 +157,8 @@ pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Repl
 
 /// Vouches for a document's issuer and for the account that it names, or takes all of that back.
 pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
-    let (issuer, account) = (document.issuer(), document.account.clone());
+    let issuer = document.issuer();
+    let account = document.account.clone();
     let change = move |confirmations: &mut Confirmations| match undo {
         true => confirmations
             .confirmed
@@ -166,7 +170,8 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
 
 /// Removes a field, if the record has it.
 async fn remove(api: &Api, record: &str, name: &'static str) -> Reply<()> {
-    let (field, record) = (format!("{record}/{name}"), record.to_owned());
+    let field = format!("{record}/{name}");
+    let record = record.to_owned();
     if with_index(api, move |index| index.text(&record, name))
         .await?
         .is_some()

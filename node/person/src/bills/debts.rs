@@ -113,10 +113,8 @@ impl Debt {
             bill.guessed
                 .extend(paper.is_guessed("due").then(|| "due".to_owned()));
         }
-        let (since, is_joined) = (
-            papers.iter().find_map(Document::day),
-            papers.iter().any(by_word),
-        );
+        let since = papers.iter().find_map(Document::day);
+        let is_joined = papers.iter().any(by_word);
         Self {
             papers,
             bill,
@@ -264,7 +262,8 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
             places.get(paper.as_str()),
             other.as_deref().and_then(|id| places.get(id)),
         ) {
-            let (from, to) = (first[*paper], first[*other]);
+            let from = first[*paper];
+            let to = first[*other];
             first
                 .iter_mut()
                 .filter(|own| **own == from)
@@ -285,7 +284,8 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
 
 /// Whether a paper is surely about the same debt as an earlier one of the same issuer or mail.
 fn belongs(paper: &Document, other: &Document) -> bool {
-    let (own, its) = (compact(&paper.reference), compact(&other.reference));
+    let own = compact(&paper.reference);
+    let its = compact(&other.reference);
     let has_its_number = !own.is_empty() && own == its;
     let names_it = !its.is_empty() && compact(&paper.refers_to) == its;
     let apart = days_apart(other, paper).unwrap_or_default();
@@ -355,10 +355,8 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
             debts[*at].bill.received,
         )
     });
-    let (mut likely, mut earlier) = (
-        vec![None; debts.len()],
-        HashMap::<String, Vec<usize>>::new(),
-    );
+    let mut likely = vec![None; debts.len()];
+    let mut earlier = HashMap::<String, Vec<usize>>::new();
     for at in order {
         let paper = &debts[at].bill;
         let numbers = [&paper.refers_to, &paper.reference].map(|number| compact(number));
@@ -384,7 +382,8 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
             } else {
                 (at, other)
             };
-            let (asked, bill) = (&debts[part].bill, &debts[whole].bill);
+            let asked = &debts[part].bill;
+            let bill = &debts[whole].bill;
             let is_answered = debts[part]
                 .papers
                 .iter()
@@ -406,7 +405,8 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
 
 /// Whether a paper may be about the debt of an earlier one that has its number or its amount.
 fn resembles(paper: &Document, other: &Document) -> bool {
-    let (own, its) = (compact(&paper.reference), compact(&other.reference));
+    let own = compact(&paper.reference);
+    let its = compact(&other.reference);
     let is_named = |one: &Document, other: &Document| {
         !other.company_id.is_empty() && one.namesakes().contains(&other.company_id)
     };

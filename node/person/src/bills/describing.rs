@@ -39,7 +39,8 @@ pub fn debt(
     }: &Verdict<'_>,
     around: &Circumstances<'_>,
 ) -> DocumentJson {
-    let (bill, left) = (&debt.bill, account.left(debt));
+    let bill = &debt.bill;
+    let left = account.left(debt);
     let confirmed = around.confirmations.knows(&bill.issuer());
     let due = bill
         .due
@@ -121,7 +122,8 @@ fn state(
     warnings: &[BillWarning],
     around: &Circumstances<'_>,
 ) -> BillState {
-    let (bill, age) = (&debt.bill, |day| days_between(day, around.today));
+    let bill = &debt.bill;
+    let age = |day| days_between(day, around.today);
     let is_watched = around
         .statements
         .is_some_and(|(first, last)| Some(first) <= debt.since && Some(last) > due);

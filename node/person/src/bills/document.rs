@@ -114,11 +114,9 @@ impl Document {
         };
         let is_other = ["", OTHER].contains(&record.label("category"));
         let subtype = Subtype::parse(record.label("subtype"));
-        let (received, sender, original) = (
-            own("received_at").parse().ok(),
-            own("sender"),
-            own("original"),
-        );
+        let received = own("received_at").parse().ok();
+        let sender = own("sender");
+        let original = own("original");
         let is_by_hand = record.cells.iter().any(|cell| cell.is_typed)
             && (record.is_typed("iban") || text("iban").is_empty());
         let origin = match received {
@@ -190,10 +188,8 @@ impl Document {
                 given
             })
         };
-        let (amount, reference) = (
-            money(or("amount", "total")),
-            or("reference", "number").to_owned(),
-        );
+        let amount = money(or("amount", "total"));
+        let reference = or("reference", "number").to_owned();
         let is_credit = amount.is_some_and(|amount| amount < Decimal::ZERO);
         let category = if is_credit { CREDIT_NOTE } else { BILL }.to_owned();
         Self {

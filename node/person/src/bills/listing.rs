@@ -60,11 +60,10 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
     if documents.is_empty() {
         return Ok(Vec::new());
     }
-    let (sources, today) = (
-        Sources::without_peers(api).await?,
-        Day::of(api.now()).date(),
-    );
-    let (confirmations, joins) = (api.row::<Confirmations>().await?, api.row::<Joins>().await?);
+    let sources = Sources::without_peers(api).await?;
+    let today = Day::of(api.now()).date();
+    let confirmations = api.row::<Confirmations>().await?;
+    let joins = api.row::<Joins>().await?;
     let judged = with_index(api, move |index| {
         let register = sources.join();
         // A bill that is paid by direct debit prints the user's own account.
@@ -127,7 +126,8 @@ fn papers(
     shops: &[Decision],
     words: &[String],
 ) -> (Vec<Document>, HashMap<String, bool>) {
-    let (mut documents, mut found) = (Vec::new(), HashMap::new());
+    let mut documents = Vec::new();
+    let mut found = HashMap::new();
     let mut add = |document: Document, row: &Row| {
         found.insert(
             document.record(),
@@ -228,7 +228,8 @@ fn name_company(document: &mut Document, register: &Register) {
             .filter(|_| has_name)
     };
     if let Some(entry) = sender.or_else(named) {
-        (document.company, document.company_id) = (entry.name.clone(), entry.id());
+        document.company = entry.name.clone();
+        document.company_id = entry.id();
         document.is_company_listed = entry.is_listed;
     } else if has_name {
         document.company_id = format!("{ID_PREFIX}{}", short_key(name));

@@ -130,10 +130,8 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
         .filter(|debt| debt.owed.is_some())
         .map(|debt| &*debt.bill.company_id)
         .collect();
-    let (since, texts) = (
-        debts.iter().filter_map(|debt| debt.since).min(),
-        books.derived(|books| Texts::of(books, index)),
-    );
+    let since = debts.iter().filter_map(|debt| debt.since).min();
+    let texts = books.derived(|books| Texts::of(books, index));
     let mut ids = HashMap::new();
     let credits = books
         .refunds
@@ -241,7 +239,9 @@ fn quoted(text: &str, numbers: &HashSet<String>) -> Vec<String> {
         word.as_bytes()
             .chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit())
     });
-    let (parts, mut found, mut joined) = (parts.collect_vec(), Vec::new(), String::new());
+    let parts = parts.collect_vec();
+    let mut found = Vec::new();
+    let mut joined = String::new();
     for start in 0..parts.len() {
         joined.clear();
         for part in parts[start..].iter().take(PARTS_MAX) {

@@ -137,7 +137,8 @@ impl<'d> Account<'d> {
                 .filter(|(by, _)| days_between(day, by.debit.day) <= BOOKING_DAYS);
             early.map(|(_, counted)| counted).sum::<Decimal>()
         };
-        let (owed, paid) = (debt.owed?, paid_by(Date::MAX));
+        let owed = debt.owed?;
+        let paid = paid_by(Date::MAX);
         // A reminder may cross with the payment.
         let fee = debt
             .reminder
@@ -158,11 +159,10 @@ impl<'d> Account<'d> {
         rest: Decimal,
         is_shared: bool,
     ) -> Option<Decimal> {
-        let (bill, is_untouched) = (&debt.bill, rest == by.debit.amount);
-        let (amount, left) = (
-            by.debit.amount_for(bill).unwrap_or(rest),
-            self.left(debt).unwrap_or_default(),
-        );
+        let bill = &debt.bill;
+        let is_untouched = rest == by.debit.amount;
+        let amount = by.debit.amount_for(bill).unwrap_or(rest);
+        let left = self.left(debt).unwrap_or_default();
         let prepaid = bill
             .amount
             .zip(bill.payable)
@@ -289,10 +289,8 @@ pub fn match_payments<'d>(
         .into_iter()
         .map(|((.., place), by)| (place, by))
         .partition(|(_, by)| by.is_guess);
-    let (mut accounts, mut used) = (
-        vec![Account::default(); debts.len()],
-        HashMap::<&str, Decimal>::new(),
-    );
+    let mut accounts = vec![Account::default(); debts.len()];
+    let mut used = HashMap::<&str, Decimal>::new();
     let mut takers = HashMap::<&str, &Document>::new();
     for (place, by) in sure {
         let rest = by.debit.amount
@@ -351,7 +349,8 @@ pub fn match_payments<'d>(
         .filter(|place| standings[*place] != Standing::Rival)
         .sorted_by_key(|place| standings[*place])
     {
-        let (debt, account) = (&debts[place], &mut accounts[place]);
+        let debt = &debts[place];
+        let account = &mut accounts[place];
         let is_begun = debt.marked.is_some() || !account.payments.is_empty();
         let Some(left) = account
             .left(debt)
@@ -376,7 +375,8 @@ pub fn match_payments<'d>(
         }
     }
     for (place, by) in guesses {
-        let (account, bill) = (&mut accounts[place], &debts[place].bill);
+        let account = &mut accounts[place];
+        let bill = &debts[place].bill;
         // The bill that took a payment may be a stranger's copy that came first.
         let may_be_copied = |taker: &&Document| {
             by.evidence == Evidence::Reference
@@ -545,14 +545,13 @@ impl<'d> Candidates<'d> {
 
     /// The payments or refunds of exactly what is left of a debt, which its company got or made.
     fn rests(&self, debt: &Debt, left: Decimal) -> impl Iterator<Item = &'d Debit> {
-        let (bill, last) = (
-            &debt.bill,
-            debt.papers
-                .iter()
-                .filter_map(Document::day)
-                .chain(debt.bill.due)
-                .max(),
-        );
+        let bill = &debt.bill;
+        let last = debt
+            .papers
+            .iter()
+            .filter_map(Document::day)
+            .chain(debt.bill.due)
+            .max();
         self.by_amount
             .get(&left)
             .into_iter()
@@ -597,7 +596,8 @@ fn fit<'d>(
     debit: &'d Debit,
     is_new: bool,
 ) -> Option<(Settlement<'d>, i64)> {
-    let (bill, first) = (&debt.bill, debt.since?);
+    let bill = &debt.bill;
+    let first = debt.since?;
     let last = debt
         .papers
         .iter()
@@ -605,10 +605,8 @@ fn fit<'d>(
         .chain(bill.due)
         .max()
         .unwrap_or(first);
-    let (early, late) = (
-        days_between(debit.day, first),
-        days_between(last, debit.day),
-    );
+    let early = days_between(debit.day, first);
+    let late = days_between(last, debit.day);
     let is_offered =
         || is_new && late.abs() <= NEAR_DAYS || bill.namesakes().contains(&debit.company_id);
     let evidence = match () {

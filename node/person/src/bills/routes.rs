@@ -34,7 +34,9 @@ pub fn routes() -> Routes {
 }
 
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
-    let (is_due, is_current, today) = (request.due, request.current, Day::of(api.now()).date());
+    let is_due = request.due;
+    let is_current = request.current;
+    let today = Day::of(api.now()).date();
     let mut all = listing::read(&api, &request.q.unwrap_or_default()).await?;
     if let Some(who) = request.company {
         let ids = company_ids(&api, &who, &all).await?;

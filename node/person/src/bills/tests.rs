@@ -42,11 +42,9 @@ fn bill(sender: &str, on: i64, account: &str) -> Document {
 }
 
 fn debit(on: i64, company: &str, label: &str) -> Debit {
-    let (record, company_id, label) = (
-        format!("transaction/{on}"),
-        company.to_owned(),
-        label.to_owned(),
-    );
+    let record = format!("transaction/{on}");
+    let company_id = company.to_owned();
+    let label = label.to_owned();
     Debit {
         record,
         day: day(on),
@@ -113,7 +111,8 @@ fn settled(bills: &[Document], debits: Vec<Debit>, confirmations: &Confirmations
 
 #[test]
 fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount() {
-    let (real, copy) = (bill("ondelle.fr", 0, OURS), bill("ondelle.xyz", 1, OURS));
+    let real = bill("ondelle.fr", 0, OURS);
+    let copy = bill("ondelle.xyz", 1, OURS);
     let copy = Document {
         reference: real.reference.clone(),
         ..copy
@@ -202,7 +201,8 @@ fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
         bill("ondelle.fr", 0, OURS),
         bill("ondelle.fr", 60, OURS),
     ];
-    let (paid, mut confirmations) = (PaymentHistory::default(), confirming(&bills[2]));
+    let paid = PaymentHistory::default();
+    let mut confirmations = confirming(&bills[2]);
     assert_eq!(
         warnings(&bills, &paid, &confirmations),
         [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]
@@ -242,7 +242,8 @@ fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
         origin: Origin::Unconfirmed,
         ..bill("", on, OURS)
     };
-    let (bills, paid) = ([unconfirmed(0), unconfirmed(1)], PaymentHistory::default());
+    let bills = [unconfirmed(0), unconfirmed(1)];
+    let paid = PaymentHistory::default();
     assert_eq!(
         warnings(&bills, &paid, &confirming(&bills[0])),
         [vec![], vec![UnconfirmedSender]]
@@ -275,10 +276,8 @@ fn paying_a_new_account_after_its_bill_came_vouches_for_that_account_alone() {
 
 #[test]
 fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
-    let (mut bills, mut confirmations) = (
-        [0, 30, 60].map(|on| bill("ondelle.fr", on, "")),
-        Confirmations::default(),
-    );
+    let mut bills = [0, 30, 60].map(|on| bill("ondelle.fr", on, ""));
+    let mut confirmations = Confirmations::default();
     assert_eq!(
         settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
         ["", "33", ""]
@@ -333,7 +332,8 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
 
 #[test]
 fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
-    let (real, confirmations) = (bill("ondelle.fr", 0, OURS), Confirmations::default());
+    let real = bill("ondelle.fr", 0, OURS);
+    let confirmations = Confirmations::default();
     let copy = |accounts: &str| Document {
         company_id: "company/ondellefactures".to_owned(),
         reference: real.reference.clone(),
@@ -388,8 +388,10 @@ fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
     let both = format!("{OURS}, {HIS}");
     let mut bills = [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")]
         .map(|(on, to)| bill("ondelle.fr", on, to));
-    (bills[2].is_debited, bills[4].is_debited) = (true, true);
-    let (paid, mut confirmations) = (paying(Vec::new()), confirming(&bills[0]));
+    bills[2].is_debited = true;
+    bills[4].is_debited = true;
+    let paid = paying(Vec::new());
+    let mut confirmations = confirming(&bills[0]);
     let marked = vec![AccountChanged];
     assert_eq!(
         warnings(&bills, &paid, &confirmations),
@@ -488,7 +490,8 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
 
 #[test]
 fn a_known_sender_vouches_for_no_account() {
-    let (bills, mut paid) = ([bill("ondelle.fr", 0, HIS)], paying(Vec::new()));
+    let bills = [bill("ondelle.fr", 0, HIS)];
+    let mut paid = paying(Vec::new());
     paid.brands.insert("ondelle.fr".to_owned());
     assert_eq!(
         warnings(&bills, &paid, &Confirmations::default()),

@@ -75,7 +75,8 @@ impl Boards {
                 Err(_) if number == 0 => return Err(MarketError::Unreachable),
                 Err(_) => break,
             };
-            let (mut cached, more) = (shared.lock().await, page.more);
+            let mut cached = shared.lock().await;
+            let more = page.more;
             // Another read of this board may have come further meanwhile.
             if cached.cursor != after {
                 continue;

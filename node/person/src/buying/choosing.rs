@@ -158,7 +158,8 @@ fn to_choose(
     if let Some(only) = &mut only {
         // The user names a sensitive criterion to allow it, and the engine takes only what the
         // offer asks for.
-        let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
+        let asks = &found.view.offer.asks;
+        let requires = &found.view.offer.requires;
         let is_revealed =
             |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
         only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
@@ -208,10 +209,8 @@ async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJ
     let Origin::Market { seller, markets } = origin else {
         return Ok(Vec::new());
     };
-    let (ours, peers) = (
-        api.output(Markets::List).await?,
-        api.output(command::Peers {}).await?,
-    );
+    let ours = api.output(Markets::List).await?;
+    let peers = api.output(command::Peers {}).await?;
     let all = BTreeSet::from_iter(
         ours.into_iter()
             .map(|market| market.url)
@@ -227,7 +226,8 @@ async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJ
 /// Runs all local checks. Nothing is sent or stored.
 pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
     let (wish, found) = find(api, id, request.wish.clone()).await?;
-    let (view, id) = (&found.view, found.view.id.long());
+    let view = &found.view;
+    let id = found.view.id.long();
     let mut watched = shunned(api, &view.origin).await?;
     let choice = || {
         to_choose(
@@ -237,7 +237,8 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             watched.iter().map(|(url, _)| url.clone()).collect(),
         )
     };
-    let (planned, choice) = (wishes::Preview(choice()?), choice()?);
+    let planned = wishes::Preview(choice()?);
+    let choice = choice()?;
     let (lends, terms, takes_terms, route) = match view.origin {
         // The company of a typed offer is told nothing, so there is nothing to plan.
         Origin::Typed {
@@ -271,7 +272,8 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     }
     offer.takes_terms = takes_terms;
     watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
-    let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
+    let values = values(api, &lends).await?;
+    let claim = claim(&view.origin);
     let markets = to_texts(&route.theirs);
     let those = |is: &dyn Fn(&FieldPath) -> bool| {
         lends
@@ -428,7 +430,8 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             .iter()
             .any(|peer| peer.because == Some(Hindrance::Offline))
     {
-        (choice.state, choice.because) = (ChoiceState::Queued.into(), Some("away".to_owned()));
+        choice.state = ChoiceState::Queued.into();
+        choice.because = Some("away".to_owned());
     }
     Ok(choice)
 }

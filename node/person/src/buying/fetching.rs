@@ -83,7 +83,8 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply
         .as_ref()
         .filter(|_| is_open(wish))
         .map(|at| Board::of(BoardKind::Offers, wish.category, at));
-    let (mut markets, mut signed) = (Vec::new(), Vec::new());
+    let mut markets = Vec::new();
+    let mut signed = Vec::new();
     if let Some(board) = board {
         let mut ours = views::markets(api).await?;
         if contact == Contact::Markets {
@@ -104,7 +105,8 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply
     offers.extend(viewed(api, wish, signed).await?);
     let mut offers = choosable(api, newest(offers)).await?;
 
-    let (blocked, before) = (api.output(Blocked::List).await?, offers.len());
+    let blocked = api.output(Blocked::List).await?;
+    let before = offers.len();
     offers.retain(|one| {
         one.signed
             .as_ref()
@@ -160,7 +162,8 @@ async fn ask(
     board: &Board,
     ours: &mut [(MarketUseJson, Option<Client>)],
 ) -> Reply<()> {
-    let (boards, end) = (api.kept::<Boards>(), Instant::now() + WAIT_MAX);
+    let boards = api.kept::<Boards>();
+    let end = Instant::now() + WAIT_MAX;
     let mut asked = Vec::from_iter(
         ours.iter_mut()
             .filter_map(|(usage, client)| Some((usage, client.as_ref()?))),
@@ -171,7 +174,8 @@ async fn ask(
             .map(|(_, client)| boards.read(client, board, now(), end)),
     );
     let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
-    let (slow, schedule) = (slow?, api.kept::<Schedule>());
+    let slow = slow?;
+    let schedule = api.kept::<Schedule>();
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
         let lacks_quotes = slow.contains(client.url())
             || schedule.error(wish.id, client.url(), Work::Read).is_some();
@@ -191,7 +195,8 @@ async fn viewed(
     wish: &WishView,
     signed: Vec<Arc<SignedOffer>>,
 ) -> Reply<Vec<FoundOffer>> {
-    let (mut found, mut terms) = (Vec::new(), BTreeMap::new());
+    let mut found = Vec::new();
+    let mut terms = BTreeMap::new();
     for signed in signed {
         if !signed
             .offer
@@ -224,7 +229,8 @@ async fn viewed(
 /// Keeps the newest version of each standing offer. Of two that are equally new the first stays,
 /// which is a peer's.
 fn newest(offers: Vec<FoundOffer>) -> Vec<FoundOffer> {
-    let (mut kept, mut places) = (Vec::<FoundOffer>::new(), BTreeMap::new());
+    let mut kept = Vec::<FoundOffer>::new();
+    let mut places = BTreeMap::new();
     for one in offers {
         let place = one.identity().map_or(kept.len(), |identity| {
             *places.entry(identity).or_insert(kept.len())

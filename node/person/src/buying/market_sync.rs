@@ -142,7 +142,8 @@ impl Schedule {
 
     /// The time until a job is due. One that seems to have been tried in the future is due now.
     fn wait(&self, job: &Job) -> Duration {
-        let (tried, now) = (locked(&self.tried), now());
+        let tried = locked(&self.tried);
+        let now = now();
         let last = tried.get(&job.key()).filter(|last| last.at <= now);
         last.map_or(Duration::ZERO, |last| {
             last.pause.saturating_sub(now.since(last.at))
@@ -214,10 +215,12 @@ pub fn problem(error: &MarketError) -> &'static str {
 
 /// Runs the jobs that are due, until the node stops.
 pub async fn keep_running(api: Api) {
-    let (schedule, events) = (api.kept::<Schedule>(), api.event_buffer());
+    let schedule = api.kept::<Schedule>();
+    let events = api.event_buffer();
     let running = async {
         loop {
-            let (mut changes, seen) = (markets::ours::changes(&api), events.newest());
+            let mut changes = markets::ours::changes(&api);
+            let seen = events.newest();
             let work = async {
                 let wait = match run_due(&api).await {
                     Ok(wait) => wait,
@@ -245,7 +248,8 @@ pub async fn keep_running(api: Api) {
 
 /// Returns how long nothing more is due.
 async fn run_due(api: &Api) -> Reply<Duration> {
-    let (schedule, jobs) = (api.kept::<Schedule>(), Job::all(api).await?);
+    let schedule = api.kept::<Schedule>();
+    let jobs = Job::all(api).await?;
     schedule.keep(&jobs);
     let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
     let markets: BTreeSet<MarketUrl> = due.map(|job| job.market().url.clone()).collect();
@@ -278,7 +282,8 @@ pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<Marke
 /// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran
 /// to their end.
 async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) -> bool {
-    let (schedule, mut changes) = (api.kept::<Schedule>(), markets::ours::changes(&api));
+    let schedule = api.kept::<Schedule>();
+    let mut changes = markets::ours::changes(&api);
     let visited = match timeout_at(end, schedule.turn(&market)).await {
         Ok(turn) => tokio::select! {
             visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
@@ -317,7 +322,8 @@ async fn visit(
     wish: Option<IntentId>,
     _: OwnedMutexGuard<()>,
 ) -> Reply<()> {
-    let (schedule, mut is_silent) = (api.kept::<Schedule>(), false);
+    let schedule = api.kept::<Schedule>();
+    let mut is_silent = false;
     for job in Job::all(api).await? {
         let key = job.key();
         if key.1 != *market
@@ -340,7 +346,8 @@ async fn visit(
 type Outcome = Reply<Result<(), MarketError>>;
 
 async fn run(api: &Api, job: &Job) -> Outcome {
-    let (client, (wish, market, _)) = (api.markets().get(job.market()), job.key());
+    let client = api.markets().get(job.market());
+    let (wish, market, _) = job.key();
     match job {
         Job::Choice(ChoicePost { to, post, .. }) => {
             let posted = client.post(*to, post.clone()).await.map(drop);
@@ -394,7 +401,8 @@ async fn post(api: &Api, client: &Client, one: &WishBox) -> Outcome {
 }
 
 async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
-    let (name, market) = (HEXLOWER.encode(&one.secret.name().0), &one.market.url);
+    let name = HEXLOWER.encode(&one.secret.name().0);
+    let market = &one.market.url;
     let mut cursor = one.cursor.clone();
     for _ in 0..READS_MAX {
         let mail = match client

@@ -74,10 +74,8 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
 /// Runs all local checks. Nothing is sent or stored.
 pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
     let wish = api.output(Show(id)).await?;
-    let (answers, says) = (
-        tells(api, &request.tell).await?,
-        request.say.clone().unwrap_or_default(),
-    );
+    let answers = tells(api, &request.tell).await?;
+    let says = request.say.clone().unwrap_or_default();
     let draft = |peer| Draft {
         wish: wish.id.long(),
         peer,
@@ -235,10 +233,8 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
 
     let end = Instant::now() + WAIT_MAX;
     market_sync::run_now(api, wish.id, end).await?;
-    let (wish, schedule) = (
-        api.output(Show(wish.id.long())).await?,
-        api.kept::<Schedule>(),
-    );
+    let wish = api.output(Show(wish.id.long())).await?;
+    let schedule = api.kept::<Schedule>();
     let refusal = |(market, has): &(MarketUrl, bool)| {
         let error = schedule
             .error(wish.id, market, Work::Post)

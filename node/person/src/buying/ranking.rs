@@ -60,10 +60,8 @@ pub struct Ranking {
 impl Ranker {
     pub async fn of(api: &Api, wish: &WishView) -> Reply<Self> {
         let peers = api.output(command::Peers {}).await?;
-        let (books, kwh) = (
-            books(api).await?,
-            with_index(api, |index| computed::typed_kwh(index)).await?,
-        );
+        let books = books(api).await?;
+        let kwh = with_index(api, |index| computed::typed_kwh(index)).await?;
         let kwh = kwh.filter(|_| books.year().days() < READING_DAYS_ENOUGH);
         Ok(Self {
             books,
@@ -144,7 +142,8 @@ impl Ranker {
 
     fn usage(&self) -> Option<UsageJson> {
         let year = self.books.year();
-        let (from, to) = (month(year.months().first()?), month(year.months().last()?));
+        let from = month(year.months().first()?);
+        let to = month(year.months().last()?);
         Some(UsageJson {
             from,
             to,
@@ -156,11 +155,10 @@ impl Ranker {
     /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers
     /// beside it.
     pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
-        let (offer, cost) = (&view.offer, self.cost(&view.offer.price));
-        let (unpriced, cost) = (
-            cost.as_ref().err().map(|why| why.as_str().to_owned()),
-            cost.ok(),
-        );
+        let offer = &view.offer;
+        let cost = self.cost(&view.offer.price);
+        let unpriced = cost.as_ref().err().map(|why| why.as_str().to_owned());
+        let cost = cost.ok();
         let total = cost.as_ref().map(|cost| cost.total.clone());
         let (via, peer, checked_by) = match &view.origin {
             Origin::Typed { .. } => (OfferSource::Typed, None, None),
@@ -299,10 +297,8 @@ impl Ranker {
 
 /// The 365 days before this month, each with the same share of a yearly figure.
 fn even_year(api: &Api, kwh: u32) -> Year {
-    let (as_of, kwh) = (
-        computed::as_of(api),
-        Decimal::from(kwh) / Decimal::from(365),
-    );
+    let as_of = computed::as_of(api);
+    let kwh = Decimal::from(kwh) / Decimal::from(365);
     let midnight = |back: i32| {
         as_of
             .start_of(as_of.first.saturating_sub(back.days()))

@@ -107,7 +107,8 @@ async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
 }
 
 async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
-    let (category, until) = (category(&new.category)?, read_optional_time(&new.until)?);
+    let category = category(&new.category)?;
+    let until = read_optional_time(&new.until)?;
     let most = new.max.as_deref().map(amount).transpose()?;
     let most = most.map(|most| wishes::Amount {
         value: most.decimal(),
@@ -209,7 +210,8 @@ async fn compare_offers(
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
-    let (wish, from) = (api.output(Show(new.id)).await?, new.from.trim().to_owned());
+    let wish = api.output(Show(new.id)).await?;
+    let from = new.from.trim().to_owned();
     let defaults = Defaults {
         category: Some(wish.category),
         ..Defaults::default()

@@ -207,10 +207,8 @@ async fn old_contract(
         };
         json.company.clone_from(&contract.name);
         json.record = records(&books, contract).next().map(str::to_owned);
-        (json.price, json.currency) = (
-            Some(written(contract.price)),
-            Some(contract.currency.clone()),
-        );
+        json.price = Some(written(contract.price));
+        json.currency = Some(contract.currency.clone());
         cancellations.iter().find(|one| one.ends(contract))
     };
     json.cancellation = cancellation.map(|one| one.request.clone());
@@ -220,7 +218,8 @@ async fn old_contract(
 /// Picks the old contract among those with the current company, or else among those of the wish's
 /// category.
 async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
-    let (books, current) = (books(api).await?, current_company(api, wish).await?);
+    let books = books(api).await?;
+    let current = current_company(api, wish).await?;
     let is_alike = |contract: &Contract| contract.category == wish.category.as_str();
     let fitting = books.contracts.iter().filter(|contract| match &current {
         Some((_, ids)) => ids.contains(&addressee("", &contract.name)),
@@ -242,9 +241,11 @@ async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
 /// Begins the switch for a choice that is being made. A `typed` offer is chosen by this, which
 /// closes the wish.
 pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<()> {
-    let (id, old) = (wish.id, guess(api, wish).await?);
+    let id = wish.id;
+    let old = guess(api, wish).await?;
     api.step(move |tx| {
-        let (kept, key) = (wishes::List.run(tx)?, Key::meta(Switches::NAME));
+        let kept = wishes::List.run(tx)?;
+        let key = Key::meta(Switches::NAME);
         if kept.iter().any(|wish| {
             wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)
         }) {
@@ -314,7 +315,8 @@ pub async fn note(
             switch.stage = stage;
         }
         if replaces.is_some() {
-            (switch.old, switch.is_guessed) = (old, false);
+            switch.old = old;
+            switch.is_guessed = false;
         }
     })
     .await?;

@@ -50,10 +50,8 @@ pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
 /// The user's markets. One that a peer runs gets no client, since that peer could link an address
 /// to the user.
 pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<Client>)>> {
-    let (ours, peers) = (
-        markets::ours::clients(api).await?,
-        api.output(command::Peers {}).await?,
-    );
+    let ours = markets::ours::clients(api).await?;
+    let peers = api.output(command::Peers {}).await?;
     let each = ours.into_iter().map(|(market, client)| {
         let usage = market_use(&peers, &market.url);
         let client = usage.peer.is_none().then_some(client);
@@ -119,7 +117,8 @@ pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
 }
 
 pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
-    let (schedule, (boxes, choices)) = (api.kept::<Schedule>(), api.output(Errands).await?);
+    let schedule = api.kept::<Schedule>();
+    let (boxes, choices) = api.output(Errands).await?;
     let one = |wish: WishView| {
         let waits = |market| {
             MarketUseJson::new(
@@ -162,18 +161,18 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
             text: wish.text,
         }
     };
-    let (switches, mut all) = (api.row::<Switches>().await?, Vec::new());
+    let switches = api.row::<Switches>().await?;
+    let mut all = Vec::new();
     for wish in wishes {
-        let (typed, switch) = (
-            switches.typed_choice(api, &wish).await?,
-            switches.describe(api, &wish).await?,
-        );
+        let typed = switches.typed_choice(api, &wish).await?;
+        let switch = switches.describe(api, &wish).await?;
         let mut json = WishJson {
             switch,
             ..one(wish)
         };
         if typed.is_some() {
-            (json.state, json.choice) = (WishState::Chosen.into(), typed);
+            json.state = WishState::Chosen.into();
+            json.choice = typed;
         }
         all.push(json);
     }

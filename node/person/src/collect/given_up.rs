@@ -58,7 +58,8 @@ impl GivenUp {
     /// The notes, without those of files that this run is reading, or was reading when it was
     /// locked.
     pub async fn all(api: &Api) -> Reply<Vec<Note>> {
-        let (Self(mut notes), run) = (api.row().await?, api.kept::<Run>().0);
+        let Self(mut notes) = api.row().await?;
+        let run = api.kept::<Run>().0;
         notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
         Ok(notes)
     }

@@ -81,7 +81,8 @@ struct Stamps {
 /// Runs until the node stops. Without a folder, and while the node is locked, it only waits for
 /// [`wake`].
 pub async fn watch(api: Api) {
-    let (bell, mut known) = (api.kept::<ScanSignal>(), HashMap::new());
+    let bell = api.kept::<ScanSignal>();
+    let mut known = HashMap::new();
     let watching = async {
         loop {
             let mut before = std::mem::take(&mut known);
@@ -154,10 +155,13 @@ impl<'v> FolderScan<'v> {
             before.done.insert(note.stamp);
             self.noted.insert(note.waiting.file);
         }
-        let (path, home) = (PathBuf::from(&self.path), self.api.home().to_owned());
+        let path = PathBuf::from(&self.path);
+        let home = self.api.home().to_owned();
         let mut gone: HashSet<u64> = self.folder.marks.keys().copied().collect();
         let (mut stamps, ready, gone) = blocking(move || {
-            let (began, mut stamps, mut ready) = (Instant::now(), Stamps::default(), Vec::new());
+            let began = Instant::now();
+            let mut stamps = Stamps::default();
+            let mut ready = Vec::new();
             for seen in scan::files(&path, &home) {
                 gone.remove(&seen.id());
                 if before.done.contains(&seen.stamp) {
@@ -200,7 +204,8 @@ impl<'v> FolderScan<'v> {
             return Ok(true);
         }
         self.saved = self.folder.clone();
-        let (path, folder) = (self.path.clone(), self.folder.clone());
+        let path = self.path.clone();
+        let folder = self.folder.clone();
         let change =
             move |all: &mut Folders| drop(all.0.entry(path).and_modify(|known| *known = folder));
         Ok(self
@@ -212,11 +217,9 @@ impl<'v> FolderScan<'v> {
     }
 
     async fn read(&mut self, seen: &ScannedFile) -> Reply<()> {
-        let (own, opener, before) = (
-            seen.clone(),
-            self.opener.clone(),
-            self.folder.marks.get(&seen.id()).cloned(),
-        );
+        let own = seen.clone();
+        let opener = self.opener.clone();
+        let before = self.folder.marks.get(&seen.id()).cloned();
         let (mark, before, looked) = blocking(move || {
             let before = before.filter(|before| own.continues(before));
             let new = before.as_ref().map_or(0, |before| before.size_bytes)..own.size_bytes;
@@ -277,7 +280,9 @@ impl<'v> FolderScan<'v> {
         mut mark: Mark,
         mut cut: Option<String>,
     ) -> Reply<Option<Waiting>> {
-        let (mut import, mut waits, mut given_up) = (None, None, None);
+        let mut import = None;
+        let mut waits = None;
+        let mut given_up = None;
         let mut budget = Budget::of_collected(seen.size_bytes);
         while let (Some(InputFile { name, content, .. }), rest) =
             blocking(move || Ok((files.next(), files))).await?
@@ -381,7 +386,8 @@ impl<'v> FolderScan<'v> {
         import: &mut Option<String>,
         cut: Option<String>,
     ) -> Reply<Option<CollectWhy>> {
-        let (home, own_name) = (self.api.home().to_owned(), name.to_owned());
+        let home = self.api.home().to_owned();
+        let own_name = name.to_owned();
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
             let read = import::confined::read(
@@ -467,10 +473,8 @@ impl<'v> FolderScan<'v> {
 
     async fn write_mail(&mut self, survey: Survey) -> Reply<()> {
         if !survey.senders.is_empty() {
-            let (name, senders) = (
-                last_part(Path::new(&self.path)),
-                survey.senders.into_values().collect(),
-            );
+            let name = last_part(Path::new(&self.path));
+            let senders = survey.senders.into_values().collect();
             let request = ImportSenders {
                 name,
                 senders,

@@ -116,7 +116,8 @@ pub async fn store(
     before: &Corrections,
     new: Vec<Correction>,
 ) -> Reply<Vec<CorrectionJson>> {
-    let (first, mut stored) = (next_time(api, before).as_millis(), Vec::new());
+    let first = next_time(api, before).as_millis();
+    let mut stored = Vec::new();
     for (correction, millis) in new.into_iter().zip(first..) {
         let id = format!("{}_{millis}", record_name(&correction.called));
         let correction = Correction {
@@ -189,11 +190,9 @@ pub async fn payment_guess(
 pub async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {
     let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
-    let (guess, register, nobody) = (
-        guess_of(&sources.books, &request.id)?,
-        sources.join(),
-        Entry::default(),
-    );
+    let guess = guess_of(&sources.books, &request.id)?;
+    let register = sources.join();
+    let nobody = Entry::default();
     let category = if guess.credit && request.category == INCOME {
         INCOME
     } else {

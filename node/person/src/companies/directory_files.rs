@@ -87,11 +87,10 @@ pub static LIST: Job = Job::new("list", LIMITS, send_list);
 
 pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
     let text = request.q.unwrap_or_default();
-    let (entries, directory) = (Register::read(&api).await?.listed(), load(&api).await?);
-    let (matches, found) = (
-        directory.matches(&entries, &sender(&api).await?.country),
-        directory.find(&text),
-    );
+    let entries = Register::read(&api).await?.listed();
+    let directory = load(&api).await?;
+    let matches = directory.matches(&entries, &sender(&api).await?.country);
+    let found = directory.find(&text);
     let item = |listed: &&ListedCompanyJson| {
         let place = matches.iter().position(|known| {
             known
@@ -157,7 +156,8 @@ struct ParsedLists(Mutex<Option<([Stamp; FILES.len()], Arc<Directory>)>>);
 
 /// The public lists that are here. They are parsed again only after their files changed.
 pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
-    let (home, parsed) = (api.home().to_owned(), api.kept::<ParsedLists>());
+    let home = api.home().to_owned();
+    let parsed = api.kept::<ParsedLists>();
     blocking(move || {
         let stamps = FILES.map(|name| {
             home.join(name)
@@ -209,7 +209,8 @@ async fn update(api: &Api, from: String) -> Reply<()> {
                 .map_err(refusal)?,
         ),
     };
-    let (home, now) = (api.home().to_owned(), now(api));
+    let home = api.home().to_owned();
+    let now = now(api);
     blocking(move || {
         let bytes = fetched
             .or_else(|| read_file(Path::new(&from)))
@@ -377,11 +378,9 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
             .iter()
             .position(|title| title.contains(whose) && title.contains(what))
     };
-    let (name, email, web) = (
-        column("organisme", "nom")?,
-        column("contact", "mail")?,
-        column("contact", "url"),
-    );
+    let name = column("organisme", "nom")?;
+    let email = column("contact", "mail")?;
+    let web = column("contact", "url");
     let addresses = ["contact", "organisme"]
         .map(|whose| ["adresse", "cp", "ville"].map(|what| column(whose, what)));
     let read = |row: csv::StringRecord| {

@@ -63,7 +63,8 @@ pub async fn companies_rename(
     let name = words(&name, "name")?;
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
-    let (entry, register) = (sources.join().take_any(&who)?, sources.join());
+    let entry = sources.join().take_any(&who)?;
+    let register = sources.join();
     if let Some(peer) = entry.peer().filter(|_| entry.keys.is_empty()) {
         api.run(command::Rename {
             old: peer.peer.clone(),
@@ -87,10 +88,8 @@ pub async fn companies_rename(
 pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
-    let (who, into) = (
-        sources.join().take_any(&request.who)?,
-        sources.join().take_any(&request.into)?,
-    );
+    let who = sources.join().take_any(&request.who)?;
+    let into = sources.join().take_any(&request.into)?;
     if who.id() == into.id() {
         return Err(NodeRefusal::SameCompany { name: into.name }.into());
     }

@@ -109,10 +109,8 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
         .peers
         .iter()
         .map(|peer| (peer.id, peer.peer.clone(), peer.state, peer.kind));
-    let (basis, cache): (Basis, _) = (
-        (sources.revision(), peers.collect()),
-        sources.books.derived(|_| Brief::default()),
-    );
+    let basis: Basis = (sources.revision(), peers.collect());
+    let cache = sources.books.derived(|_| Brief::default());
     let mut cached = cache.lock().await;
     if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == basis) {
         return Ok(Arc::clone(all));
@@ -293,10 +291,8 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
         });
     };
     for loan in loans {
-        let (runs, since) = (
-            matches!(loan.state, GrantState::Active | GrantState::Suspended),
-            known_time(loan.from),
-        );
+        let runs = matches!(loan.state, GrantState::Active | GrantState::Suspended);
+        let since = known_time(loan.from);
         // A company may remember what was taken back.
         for selector in loan.selectors.iter().chain(&loan.taken_back) {
             add(

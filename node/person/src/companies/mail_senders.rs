@@ -75,7 +75,8 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
             .map(|field| field.value.to_string().to_lowercase()),
         _ => None,
     };
-    let (mut items, mut unchanged) = (Vec::new(), 0);
+    let mut items = Vec::new();
+    let mut unchanged = 0;
     for mut sender in request.senders {
         // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
         let is_own = !sender.proven

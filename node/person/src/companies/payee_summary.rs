@@ -109,7 +109,8 @@ impl PayeeSummary {
             last: noon(last),
             ..first_paid(payee, first)
         });
-        let (mut is_company, mut is_bound) = (paid.is_some() && payee.is_company(), false);
+        let mut is_company = paid.is_some() && payee.is_company();
+        let mut is_bound = false;
         if let Some((_, runs)) = books.dealings.0.get(&payee.key) {
             if let Some(run) = runs.get(&Means::Salary) {
                 let paid = paid.get_or_insert_with(|| first_paid(payee, run.first));

@@ -83,10 +83,8 @@ impl Cache {
             }
             None => {
                 let peers = api.output(command::Peers {}).await?;
-                (self.peers, self.loans) = (
-                    peers.into_iter().map(|peer| (peer.id, peer)).collect(),
-                    None,
-                );
+                self.peers = peers.into_iter().map(|peer| (peer.id, peer)).collect();
+                self.loans = None;
             }
         }
         self.revision = Some(revision);

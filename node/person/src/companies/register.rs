@@ -249,10 +249,8 @@ impl Register {
         self.relationships
             .extend(said.peers.iter().map(|id| (id.clone(), place)));
         let entry = &mut self.entries[place];
-        (entry.name, entry.joined) = (
-            said.shown().unwrap_or_default().to_owned(),
-            Some(said.clone()),
-        );
+        entry.name = said.shown().unwrap_or_default().to_owned();
+        entry.joined = Some(said.clone());
     }
 
     fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
@@ -320,7 +318,8 @@ impl Register {
             // domain.
             let has_domain = || place.is_some_and(|place| !self.entries[place].senders.is_empty());
             if is_mailbox && (has_domain() || brands::find(&name, None).is_some()) {
-                (name, place) = (format!("{name} ({})", sender.sender), None);
+                name = format!("{name} ({})", sender.sender);
+                place = None;
             }
         }
         let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];

@@ -75,7 +75,8 @@ async fn companies_show(api: Api, ShowCompany { who, all }: ShowCompany) -> Repl
 }
 
 async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
-    let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
+    let name = words(&request.name, "name")?;
+    let mut fields = Vec::new();
     for (what, text) in [
         ("email", request.email),
         ("address", request.address),

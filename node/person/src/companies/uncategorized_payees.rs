@@ -44,7 +44,8 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let mut unknown: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
     for (payment, amount) in books.spending() {
         let (count, sum) = spent.entry(&payment.currency).or_default();
-        (*count, *sum) = (*count + u64::from(!payment.is_foreign), *sum + amount);
+        *count = *count + u64::from(!payment.is_foreign);
+        *sum = *sum + amount;
         let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
         let Some(payee) = payment.payee.as_deref().filter(|_| is_unknown) else {
             continue;
@@ -60,7 +61,8 @@ fn largest(books: &Books) -> UnknownPayeesJson {
             .or_insert(first);
         one.amount += amount;
         if amount > Decimal::ZERO {
-            (one.payments, one.last) = (one.payments + 1, payment.day);
+            one.payments = one.payments + 1;
+            one.last = payment.day;
         }
     }
     let Some((main, (_, total))) = spent
@@ -81,7 +83,8 @@ fn largest(books: &Books) -> UnknownPayeesJson {
         .sorted_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key))
         .unique_by(|(_, one)| &one.payee.name)
         .take(ASKED_MAX);
-    let (mut items, mut sum) = (Vec::new(), Decimal::ZERO);
+    let mut items = Vec::new();
+    let mut sum = Decimal::ZERO;
     for ((_, currency), one) in asked {
         if currency == main {
             sum += one.amount;

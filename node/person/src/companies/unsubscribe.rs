@@ -90,7 +90,8 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<(
     post_one_click(&sender.unsubscribe, ANSWER_WITHIN)
         .await
         .map_err(refusal)?;
-    let (sender, now) = (fingerprint(sender.sender.as_bytes()), api.now());
+    let sender = fingerprint(sender.sender.as_bytes());
+    let now = api.now();
     api.change_row(move |row: &mut Unsubscribed| row.add(sender, now))
         .await
         .map(drop)
@@ -100,7 +101,8 @@ pub async fn companies_unsubscribed(
     api: Api,
     _: ListUnsubscribed,
 ) -> Reply<Items<UnsubscribedJson>> {
-    let (Unsubscribed(left), mut all) = (api.row().await?, Vec::new());
+    let Unsubscribed(left) = api.row().await?;
+    let mut all = Vec::new();
     if left.is_empty() {
         return Ok(Items::all(all));
     }

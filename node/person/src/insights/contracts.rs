@@ -20,7 +20,8 @@ use crate::letters::cancellations::Cancellation;
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract
 /// that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
-    let (mut labels, mut given) = (labels(api, books).await?, names::given(api, books).await?);
+    let mut labels = labels(api, books).await?;
+    let mut given = names::given(api, books).await?;
     let mut guessed = guessed_names(books, &labels);
     let all = Cancellation::all(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {

@@ -75,12 +75,14 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
         SumGroup::Payee => Group::Payee,
         SumGroup::None => Group::Nothing,
     });
-    let (days, largest) = (days(request.since, request.until)?, request.largest);
+    let days = days(request.since, request.until)?;
+    let largest = request.largest;
     if !is_name && AVERAGED.contains(&of.as_str()) {
         let means = health::means(&api, &of, days.clone(), step).await?;
         return Ok(means.iter().map(|mean| sum_json(mean, &days)).collect());
     }
-    let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
+    let books = books(&api).await?;
+    let all = |flow| Filter::of(flow, days.clone());
     let mut totals = match (is_name, of.as_str()) {
         (false, "spend") => {
             books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category))
@@ -156,13 +158,17 @@ async fn insights_name(api: Api, NameContract { id, name }: NameContract) -> Rep
 
 fn compared(usage: &Usage) -> Option<MeterJson> {
     let last = *usage.days.last_key_value()?.0;
-    let (mut days, mut value, mut before) = (0, Decimal::ZERO, Decimal::ZERO);
+    let mut days = 0;
+    let mut value = Decimal::ZERO;
+    let mut before = Decimal::ZERO;
     for (day, amount) in usage.days.range(last.first_of_year()..) {
         if let Some(earlier) = Date::new(day.year() - 1, day.month(), day.day())
             .ok()
             .and_then(|day| usage.days.get(&day))
         {
-            (days, value, before) = (days + 1, value + amount, before + earlier);
+            days = days + 1;
+            value = value + amount;
+            before = before + earlier;
         }
     }
     let sources = usage

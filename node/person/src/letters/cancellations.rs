@@ -36,7 +36,8 @@ pub async fn letter_contracts(
     api: Api,
     ShowCancelling { who }: ShowCancelling,
 ) -> Reply<CancellingJson> {
-    let (company, books) = (lookup::one(&api, &who).await?, books(&api).await?);
+    let company = lookup::one(&api, &who).await?;
+    let books = books(&api).await?;
     let running = |contract: &Contract| RunningJson {
         price: written(contract.price),
         currency: contract.currency.clone(),
@@ -80,10 +81,8 @@ pub async fn notice(
     country: String,
 ) -> Reply<ContractNotice> {
     let books = books(api).await?;
-    let (all, price) = (
-        contracts_of(&company.ids, &books),
-        asked.price.replace(',', ".").parse::<Decimal>().ok(),
-    );
+    let all = contracts_of(&company.ids, &books);
+    let price = asked.price.replace(',', ".").parse::<Decimal>().ok();
     let contract = match (
         all.iter().find(|contract| Some(contract.price) == price),
         all.as_slice(),
@@ -155,7 +154,8 @@ pub struct Cancellation {
 impl Cancellation {
     /// All of them, by letter and over Allod, the newest first.
     pub async fn all(api: &Api, books: &Books) -> Reply<Vec<Self>> {
-        let (mut all, today) = (Vec::new(), today(api));
+        let mut all = Vec::new();
+        let today = today(api);
 
         for letter in store::all(api, "")
             .await?
@@ -170,11 +170,9 @@ impl Cancellation {
                     .notice
                     .as_ref()
                     .and_then(|notice| notice.price.parse().ok());
-                let (sent, last_day, is_sure) = (
-                    posted.sent.on,
-                    standing::last_day(&letter, today),
-                    letter.said_end().is_some(),
-                );
+                let sent = posted.sent.on;
+                let last_day = standing::last_day(&letter, today);
+                let is_sure = letter.said_end().is_some();
                 // A company that was taken off the list is still known by its id.
                 let id = letter.addressee();
                 let (who, ids) = lookup::names(api, &id)

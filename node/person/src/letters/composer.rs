@@ -164,11 +164,10 @@ impl<'c> Composer<'c> {
         is_named: bool,
         has_address: bool,
     ) -> LetterStep {
-        let (proceeding, lang) = (self.proceeding, self.lang);
-        let (standing, is_complaint) = (
-            standing::on(proceeding, self.today),
-            what == StepKind::Complaint,
-        );
+        let proceeding = self.proceeding;
+        let lang = self.lang;
+        let standing = standing::on(proceeding, self.today);
+        let is_complaint = what == StepKind::Complaint;
         if what == StepKind::Escalation {
             self.tables.splice(..0, ["escalation", "reminder"]);
         } else {
@@ -302,7 +301,8 @@ impl<'c> Composer<'c> {
             is_by_post || (has_address && self.company.is_confirmed()),
             !is_by_post,
         );
-        let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
+        let address = address.unwrap_or_default();
+        let web = web.unwrap_or_default();
         let is_tenancy = self
             .proceeding
             .notice
@@ -347,11 +347,9 @@ impl<'c> Composer<'c> {
             from.extend(paragraphs(&sender.email));
         }
         to.extend(paragraphs(&step.address));
-        let (lang, dated, subject) = (
-            self.lang.as_str().to_owned(),
-            long_date(self.today.0, self.lang),
-            self.text("subject"),
-        );
+        let lang = self.lang.as_str().to_owned();
+        let dated = long_date(self.today.0, self.lang);
+        let subject = self.text("subject");
         let letter = Letter {
             lang,
             from,

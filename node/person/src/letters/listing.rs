@@ -17,12 +17,10 @@ pub(super) fn today(api: &Api) -> Day {
 
 pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
     unaddress_draft(&mut proceeding);
-    let (standing, sent) = (
-        standing::on(&proceeding, today),
-        proceeding
-            .last_posted(StepKind::Request)
-            .map(|first| first.sent),
-    );
+    let standing = standing::on(&proceeding, today);
+    let sent = proceeding
+        .last_posted(StepKind::Request)
+        .map(|first| first.sent);
     let explained = |step: &LetterStep| ExplanationJson {
         at: step.on.noon(),
         ground: step.ground.clone(),
@@ -82,7 +80,9 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
         .last_mut()
         .filter(|step| step.guessed && has_values)
     {
-        (step.address, step.web, step.guessed) = (String::new(), String::new(), false);
+        step.address = String::new();
+        step.web = String::new();
+        step.guessed = false;
         if let Some(letter) = &mut step.letter {
             letter.email.clear();
             letter.to = vec![proceeding.who.clone()];

@@ -54,7 +54,8 @@ pub async fn tasks(
     current: &Current,
     lang: Lang,
 ) -> Reply<Vec<MoveTaskJson>> {
-    let (mut known, mut tasks) = (Known::read(api, plan, current).await?, Vec::new());
+    let mut known = Known::read(api, plan, current).await?;
+    let mut tasks = Vec::new();
     for company in companies(api, &known.letters).await? {
         tasks.extend(known.company(company));
     }
@@ -163,7 +164,8 @@ impl<'k> Known<'k> {
         let has_moved =
             plan.is_some_and(|plan| matches!(plan.progress, Progress::Moved | Progress::Done));
         let changed = has_moved.then_some(current.since);
-        let (mut written, mut corrections) = (Vec::new(), Vec::new());
+        let mut written = Vec::new();
+        let mut corrections = Vec::new();
         if let Some(plan) = plan {
             written = letters(api, plan).await?;
             written.retain(|letter| {
@@ -217,7 +219,8 @@ impl<'k> Known<'k> {
 
     /// The line of a company. One that was only a peer, and is forgotten, has none.
     fn company(&mut self, company: CompanyJson) -> Option<MoveTaskJson> {
-        let (role, who) = (MoveRole::of(&company), &company.who);
+        let role = MoveRole::of(&company);
+        let who = &company.who;
         let peer = who
             .peer
             .clone()

@@ -139,7 +139,8 @@ impl Plan {
 
     /// The move that a letter about the address tells of, unless a later address has replaced it.
     pub async fn to_announce(api: &Api) -> Reply<Option<Self>> {
-        let (plan, current) = (Self::load(api).await?, Current::read(api).await?);
+        let plan = Self::load(api).await?;
+        let current = Current::read(api).await?;
         if let Some(plan) = &plan
             && plan.stage(api, &current).await?.is_on_hold()
         {
@@ -155,7 +156,8 @@ impl Plan {
     /// What a letter says. `earlier` is the former address of somebody who typed the new one before
     /// planning the move.
     pub fn correction(&self, earlier: Option<String>) -> Correction {
-        let (mut new, mut former) = (self.new.clone(), self.former.clone());
+        let mut new = self.new.clone();
+        let mut former = self.former.clone();
         former.retain(|_, text| !text.is_empty());
         if new.get("country") == former.get("country") {
             new.remove("country");
@@ -185,7 +187,8 @@ pub struct Current {
 impl Current {
     pub async fn read(api: &Api) -> Reply<Self> {
         let own = fields(api, ME).await?;
-        let (lines, mut home) = (lines_of(&own), lines_of(&fields(api, HOME).await?));
+        let lines = lines_of(&own);
+        let mut home = lines_of(&fields(api, HOME).await?);
         if MAIN_LINES
             .iter()
             .any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line))
@@ -269,7 +272,8 @@ async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
     let Some(before) = Plan::load(api).await? else {
         return Ok(None);
     };
-    let (mut plan, own) = (before.clone(), fields(api, ME).await?);
+    let mut plan = before.clone();
+    let own = fields(api, ME).await?;
     let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
     for (line, text) in chain(&mut plan.former, new.into_iter().flatten()) {
         if own.iter().all(|field| name(field) != line) {

@@ -59,7 +59,8 @@ async fn summary(api: &Api, plan: Option<&Plan>, current: &Current) -> Reply<Mov
 /// The move with its checklist. If nothing is left to do, that is stored, so that a later import
 /// does not reopen it.
 async fn shown(api: &Api, lang: &str) -> Reply<MoveJson> {
-    let (plan, current) = (settle(api).await?, Current::read(api).await?);
+    let plan = settle(api).await?;
+    let current = Current::read(api).await?;
     let mut view = summary(api, plan.as_ref(), &current).await?;
     view.items = tasks(api, plan.as_ref(), &current, Lang::of_locale(lang)).await?;
     match plan.filter(|_| view.open().next().is_none()) {
@@ -87,7 +88,8 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
         return Err(LetterRefusal::MoveOfCompany {}.into());
     }
     let _turn = move_plan::lock(&api).await;
-    let (before, current) = (Plan::load(&api).await?, Current::read(&api).await?);
+    let before = Plan::load(&api).await?;
+    let current = Current::read(&api).await?;
     let plan = planned(&api, &request, before.as_ref(), &current)?;
     if request.dry_run {
         let items = tasks(&api, Some(&plan), &current, Lang::of_locale(&request.lang)).await?;
@@ -109,7 +111,8 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
 
 /// The move as the request leaves it.
 fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Current) -> Reply<Plan> {
-    let (now, former) = (api.now(), current.lines.clone());
+    let now = api.now();
+    let former = current.lines.clone();
     let is_pending = before.is_some_and(|plan| plan.progress == Progress::Pending);
     if !is_pending && request.address.is_empty() && request.on.is_empty() {
         return Err(LetterRefusal::NoMove {}.into());

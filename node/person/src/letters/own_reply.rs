@@ -63,10 +63,8 @@ pub async fn hold_attachment(
     if bytes.len() > ATTACHMENTS_MAX_BYTES {
         return Err(too_large().into());
     }
-    let (stored, held) = (
-        files::put(&api, &asked.name, bytes).await?,
-        api.kept::<Held>(),
-    );
+    let stored = files::put(&api, &asked.name, bytes).await?;
+    let held = api.kept::<Held>();
     let file = files::find(&api, &stored.fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
@@ -90,7 +88,8 @@ pub async fn forget_attachments(api: &Api) {
 }
 
 async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
-    let (mut all, mut size_bytes) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut size_bytes = 0;
     for fingerprint in fingerprints.iter().unique() {
         let file = files::find(api, fingerprint)
             .await?
@@ -149,7 +148,8 @@ impl<'p> Origin<'p> {
     /// Refuses a recipient that Allod guessed and the person has not confirmed since. A mail from
     /// there confirms nothing, because the owner of a wrong address can write one too.
     async fn check_confirmed(&self, api: &Api, proceeding: &Proceeding) -> Reply<()> {
-        let (step, email) = (&proceeding.steps[self.place], self.address());
+        let step = &proceeding.steps[self.place];
+        let email = self.address();
         if !step.guessed || !email.eq_ignore_ascii_case(&self.letter.email) {
             return Ok(());
         }
@@ -170,7 +170,8 @@ impl<'p> Origin<'p> {
         {
             return Ok(());
         }
-        let (peer, who) = (proceeding.who.clone(), proceeding.addressee());
+        let peer = proceeding.who.clone();
+        let who = proceeding.addressee();
         Err(LetterRefusal::GuessedRecipient {
             peer,
             who,
@@ -237,12 +238,10 @@ async fn compose(
         .letter
         .ok_or(LetterRefusal::OverAllod { id })?
         .proceeding;
-    let (id, answered) = (
-        proceeding.reference(),
-        proceeding
-            .reply(&draft.reply)
-            .filter(|mail| mail.may_answer()),
-    );
+    let id = proceeding.reference();
+    let answered = proceeding
+        .reply(&draft.reply)
+        .filter(|mail| mail.may_answer());
     if proceeding.last(StepKind::Withdrawn).is_some() {
         return Err(Refusal::CaseIsOver {
             id,
@@ -343,7 +342,9 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     } else if shown.letter.email.is_empty() && !asked.by_hand {
         return Err(LetterRefusal::NoEmail { id }.into());
     }
-    let (place, to, at) = (free_place(&proceeding)?, &shown.letter.email, api.now());
+    let place = free_place(&proceeding)?;
+    let to = &shown.letter.email;
+    let at = api.now();
     let mut attached = Vec::new();
     for file in &shown.files {
         attached.push((
@@ -373,8 +374,10 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     }
 
     let account = mailboxes::sender(api, asked.from.as_deref()).await?;
-    let (from, message_id) = (&account.address, new_message_id(&account)?);
-    (own.mailing.from, own.mailing.message_id) = (from.clone(), message_id.clone());
+    let from = &account.address;
+    let message_id = new_message_id(&account)?;
+    own.mailing.from = from.clone();
+    own.mailing.message_id = message_id.clone();
     let mail = letter_format::reply(
         &shown,
         &attached,

@@ -71,7 +71,8 @@ pub enum FilingOutcome {
 /// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it
 /// knows every letter that they can answer.
 pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
-    let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
+    let mut requests = store::all(api, "").await?;
+    let mut own = Vec::new();
     requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
         own.extend(
@@ -96,10 +97,8 @@ impl OpenRequests {
         let is_recent = |mailing: &Mailing| {
             is_after(&mailing.at).is_some_and(|at| arrived <= at.after(REPORTS_WITHIN))
         };
-        let (subject, is_ad) = (
-            head.subject.to_lowercase(),
-            head.company.iter().any(|company| company.ads > 0),
-        );
+        let subject = head.subject.to_lowercase();
+        let is_ad = head.company.iter().any(|company| company.ads > 0);
         // Some mail servers give no sender, or a garbled one.
         let is_report =
             head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
@@ -236,7 +235,8 @@ pub async fn file(
     mail: Vec<u8>,
     is_whole: bool,
 ) -> Reply<FilingOutcome> {
-    let (id, before) = (format!("{:010x}", head.digest >> 24), awaited(api).await?);
+    let id = format!("{:010x}", head.digest >> 24);
+    let before = awaited(api).await?;
     if before
         .requests
         .iter()

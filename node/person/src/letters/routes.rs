@@ -55,7 +55,8 @@ fn reply(request: RequestJson) -> Reply<SentRequestJson> {
 /// Returns the sender, the recipient, and whether that company is known to have the current postal
 /// address.
 async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
-    let (company, mut sender) = (lookup::one(api, name).await?, sender::sender(api).await?);
+    let company = lookup::one(api, name).await?;
+    let mut sender = sender::sender(api).await?;
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
     }
@@ -95,7 +96,8 @@ fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
         None if company.claims.is_empty() => ("none", String::new()),
         None => ("claims", company.claimed_by()),
     };
-    let (peer, who) = (company.company.clone(), company.letter_handle().to_owned());
+    let peer = company.company.clone();
+    let who = company.letter_handle().to_owned();
     Err(LetterRefusal::Unconfirmed {
         peer,
         who,
@@ -114,11 +116,10 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
             .chain(reason),
     )?;
     let (sender, company, has_address) = parties(&api, &new.who).await?;
-    let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
-    let (on, by) = (
-        typed_day(&new.on, lang)?,
-        new.contract.as_ref().and_then(|contract| contract.by),
-    );
+    let lang = Lang::of_locale(&new.lang);
+    let today = today(&api);
+    let on = typed_day(&new.on, lang)?;
+    let by = new.contract.as_ref().and_then(|contract| contract.by);
     let is_move = new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH];
     let plan = if is_move {
         Plan::to_announce(&api).await?
@@ -184,10 +185,10 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         )?;
     }
     let composer = Composer::new(&proceeding, &sender, &company, today);
-    (proceeding.authority, proceeding.steps) = (
-        composer.authority(),
-        vec![composer.request(&corrections, has_address || return_address)],
-    );
+    let authority = composer.authority();
+    let first_letter = composer.request(&corrections, has_address || return_address);
+    proceeding.authority = authority;
+    proceeding.steps = vec![first_letter];
     if let Some(by) = by {
         without_a_letter(&mut proceeding, by, on.unwrap_or(today), today)?;
     }
@@ -323,8 +324,10 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     ) {
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
-    let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
-    let (mut on, mut received) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?);
+    let lang = Lang::of_locale(&new.lang);
+    let today = today(&api);
+    let mut on = typed_day(&new.on, lang)?;
+    let mut received = typed_day(&new.received, lang)?;
     let _turn = store::lock(&api).await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
         RequestJson {
@@ -340,11 +343,9 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     if what == StepKind::Sent
         && let Some(noted) = proceeding.sent(proceeding.newest())
     {
-        (on, received, by) = (
-            on.or(Some(noted.on)),
-            received.or(noted.received),
-            by.or(noted.by),
-        );
+        on = on.or(Some(noted.on));
+        received = received.or(noted.received);
+        by = by.or(noted.by);
     }
     if !filed.is_empty() {
         let reply = reply_to_file(&proceeding, &filed, what)?;

@@ -50,10 +50,12 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     let company = lookup::one(api, &proceeding.addressee()).await.ok();
     let company = company.map(|company| recipient(company.who, proceeding, place));
     let confirmed = company.and_then(|company| company.email.filter(|_| !company.guessed));
-    let (enclosed, step) = (proceeding.enclosed(place), &mut proceeding.steps[place]);
+    let enclosed = proceeding.enclosed(place);
+    let step = &mut proceeding.steps[place];
     let letter = step.letter.get_or_insert_default();
     if let Some(email) = confirmed {
-        (letter.email, step.guessed) = (email, false);
+        letter.email = email;
+        step.guessed = false;
     }
     if allod_mail::is_address(&letter.email) {
         let shown = (
@@ -149,7 +151,9 @@ async fn submit(
     account: &Account,
     to: &str,
 ) -> Reply<(String, Vec<u8>)> {
-    let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.now());
+    let letter = proceeding.newest();
+    let place = free_place(proceeding);
+    let now = api.now();
     let sent = LetterStep {
         what: StepKind::Sent,
         on: today(api),
@@ -157,7 +161,8 @@ async fn submit(
         ..LetterStep::default()
     };
     standing::allows(proceeding, &sent, sent.on)?;
-    let (from, message_id) = (&account.address, new_message_id(account)?);
+    let from = &account.address;
+    let message_id = new_message_id(account)?;
     let written = proceeding.steps[letter].letter.clone().unwrap_or_default();
     let sending = Sending {
         from,
@@ -198,7 +203,8 @@ async fn submit(
             let allod_mail::Error::Rejected(said) = error else {
                 return Err(failure(error));
             };
-            let (who, about) = (proceeding.addressee(), proceeding.family().to_owned());
+            let who = proceeding.addressee();
+            let about = proceeding.family().to_owned();
             Err(LetterRefusal::Rejected {
                 to: to.to_owned(),
                 said,

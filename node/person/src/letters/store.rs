@@ -38,15 +38,14 @@ pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
 
 /// The address before the street last changed, as one line.
 pub async fn former_address(api: &Api) -> Reply<Option<String>> {
-    let (mut parts, mut halfway) = (Vec::new(), None);
+    let mut parts = Vec::new();
+    let mut halfway = None;
     for field in ["street", "postcode", "city"] {
-        let (path, page) = (
-            field_path(&format!("contact/me/{field}"))?,
-            Page {
-                limit: PAGE_MAX,
-                after: None,
-            },
-        );
+        let path = field_path(&format!("contact/me/{field}"))?;
+        let page = Page {
+            limit: PAGE_MAX,
+            after: None,
+        };
         let Ok(listing) = api.output(view::History { path, page }).await else {
             return Ok(None);
         };
@@ -73,7 +72,8 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
 /// Returns the requests whose ids start with `beginning`. A record that was edited and does not
 /// parse is skipped.
 pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
-    let (mut found, kind) = (Vec::new(), read_kind("request")?);
+    let mut found = Vec::new();
+    let kind = read_kind("request")?;
     for record in api
         .list_all(|page| command::List {
             kind: Some(kind.clone()),
@@ -115,7 +115,8 @@ pub async fn add(api: &Api, proceeding: &Proceeding) -> Reply<()> {
 
 /// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
 pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Reply<()> {
-    let (whole, mut leaves) = (json!(proceeding), Vec::new());
+    let whole = json!(proceeding);
+    let mut leaves = Vec::new();
     for (list, place) in items {
         flatten(
             &format!("{list}.{place}."),
@@ -149,7 +150,8 @@ pub async fn clear(
 }
 
 async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Reply<()> {
-    let (record, mut items) = (format!("request/{}", proceeding.request), Vec::new());
+    let record = format!("request/{}", proceeding.request);
+    let mut items = Vec::new();
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");
         let value = json::untyped_scalar(&leaf).map_or_else(

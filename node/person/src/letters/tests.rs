@@ -268,7 +268,9 @@ fn a_step_that_the_law_or_the_calendar_does_not_allow_is_refused() {
 
 #[test]
 fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
-    let (mut seen, sender, company) = (BTreeSet::new(), Sender::default(), Who::default());
+    let mut seen = BTreeSet::new();
+    let sender = Sender::default();
+    let company = Who::default();
     for ((law, right), lang) in all().flat_map(|pair| ["en", "fr"].map(|lang| (pair, lang))) {
         let request = Proceeding {
             lang: lang.to_owned(),
@@ -301,10 +303,8 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
                 Eu => &["UK GDPR", "Cal. ", "78-17"],
                 Fr => &["UK GDPR", "Cal. ", "2011/83"],
             };
-            let (text, never) = (
-                letter.text(),
-                ["{", "()", "damages", "dommages", "passport"],
-            );
+            let text = letter.text();
+            let never = ["{", "()", "damages", "dommages", "passport"];
             assert!(
                 never
                     .iter()
@@ -322,7 +322,8 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
 
 #[test]
 fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answer_by_post() {
-    let (name, email) = ("name".to_owned(), "email".to_owned());
+    let name = "name".to_owned();
+    let email = "email".to_owned();
     let sender = Sender {
         name,
         email,
@@ -442,7 +443,8 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
             replies,
             ..sent(Fr, Cancel, "2027-01-04")
         };
-        let (sender, company) = (Sender::default(), Who::default());
+        let sender = Sender::default();
+        let company = Who::default();
         let composer = Composer::new(&request, &sender, &company, day("2027-03-01"));
         composer
             .follow_up(StepKind::Reminder, "", true, false)
@@ -460,7 +462,8 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
 }
 
 fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
-    let (sender, company) = (Sender::default(), Who::default());
+    let sender = Sender::default();
+    let company = Who::default();
     Composer::new(request, &sender, &company, day("2027-01-04"))
         .request(corrections, false)
         .letter
@@ -470,10 +473,8 @@ fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
 
 #[test]
 fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
-    let (mut request, own) = (
-        sent(Eu, Access, "2027-01-04"),
-        ["ana@small.example".to_owned()],
-    );
+    let mut request = sent(Eu, Access, "2027-01-04");
+    let own = ["ana@small.example".to_owned()];
     for (to, from, is_it) in [
         ("dpo@shop.example", "jo@help.shop.example", true),
         ("dpo@help.shop.example", "jo@shop.example", true),

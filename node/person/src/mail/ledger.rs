@@ -198,7 +198,8 @@ impl Buckets {
 /// Returns those of the digests whose mails were counted before.
 pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
     api.step(move |tx| {
-        let (mut buckets, mut known) = (Buckets::default(), BTreeSet::new());
+        let mut buckets = Buckets::default();
+        let mut known = BTreeSet::new();
         for digest in digests {
             if buckets.of(tx, digest)?.digests.contains(&digest) {
                 known.insert(digest);
@@ -220,7 +221,8 @@ pub async fn commit(
 ) -> Reply<u64> {
     api.step(move |tx| {
         let mut ledger: Ledger = tx.get(&Key::meta(Ledger::NAME))?.unwrap_or_default();
-        let (mut buckets, mut mails) = (Buckets::default(), 0);
+        let mut buckets = Buckets::default();
+        let mut mails = 0;
         for (digest, company) in batch.mails {
             if buckets.note(tx, digest)? {
                 mails += 1;

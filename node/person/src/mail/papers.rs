@@ -38,7 +38,8 @@ pub async fn import(api: &Api, whole: Vec<u8>, envelope: &Envelope<'_>) -> Reply
         has_more_files,
         ..
     } = blocking(unwrap).await?;
-    let (mut all, mut has_closed_part) = (Vec::new(), has_closed_part);
+    let mut all = Vec::new();
+    let mut has_closed_part = has_closed_part;
     for file in files {
         let content = attachments::read(file.name, file.bytes).await?;
         has_closed_part |= content.is_none() && file.is_invoice;
@@ -95,7 +96,8 @@ fn is_worth_keeping(api: &Api, envelope: &Envelope<'_>) -> bool {
 
 /// Stores each content, which comes with whether it was inside an attached mail.
 async fn keep(api: &Api, all: Vec<(Content, bool)>, envelope: &Envelope<'_>) -> Reply<Outcome> {
-    let (mut kept, mut left) = (0, Vec::new());
+    let mut kept = 0;
+    let mut left = Vec::new();
     for (content, is_enclosed) in all {
         // A company may quote a stranger's mail, so it vouches for no file in an attached one.
         let sender = Sender {

@@ -173,14 +173,12 @@ struct Reading<'r> {
 /// Only one reading may run at a time, since all mailboxes share the tallies.
 pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     let account = &mailbox.account;
-    let (line, heads) = (
-        Connection {
-            account,
-            imap: None,
-            folder: None,
-        },
-        Heads::of(Provider::of(&account.address, &account.imap.host)),
-    );
+    let line = Connection {
+        account,
+        imap: None,
+        folder: None,
+    };
+    let heads = Heads::of(Provider::of(&account.address, &account.imap.host));
     let mut reading = Reading {
         api,
         mailbox,
@@ -257,10 +255,8 @@ impl Reading<'_> {
                 format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes(),
             )
         };
-        let (address, ids) = (
-            account.address.clone(),
-            folders.iter().map(id).collect::<BTreeSet<_>>(),
-        );
+        let address = account.address.clone();
+        let ids = folders.iter().map(id).collect::<BTreeSet<_>>();
         let forget_others =
             move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
         let mut cursors = std::mem::take(
@@ -273,7 +269,8 @@ impl Reading<'_> {
         );
         for folder in folders {
             let name = plain(&folder.shown()).chars().take(100).collect();
-            let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
+            let id = id(&folder);
+            let is_junk = folder.role == Role::Junk;
             let cursor = cursors.remove(&id).unwrap_or_default();
             let mut place = OpenFolder {
                 id,
@@ -304,10 +301,8 @@ impl Reading<'_> {
             uid_next,
             ..
         } = self.line.examine(name).await?;
-        let (before, newest) = (
-            place.cursor.clone(),
-            uid_next.map(|next| next.saturating_sub(1)),
-        );
+        let before = place.cursor.clone();
+        let newest = uid_next.map(|next| next.saturating_sub(1));
         if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last)
         {
             place.cursor = Cursor {
@@ -376,10 +371,8 @@ impl Reading<'_> {
     }
 
     async fn commit(&self, place: &mut OpenFolder) -> Reply<u64> {
-        let (address, batch) = (
-            self.mailbox.account.address.clone(),
-            std::mem::take(&mut place.batch),
-        );
+        let address = self.mailbox.account.address.clone();
+        let batch = std::mem::take(&mut place.batch);
         ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
     }
 
@@ -432,7 +425,8 @@ impl Reading<'_> {
     }
 
     async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<Head>>> {
-        let (heads, address) = (self.heads.clone(), self.mailbox.account.address.clone());
+        let heads = self.heads.clone();
+        let address = self.mailbox.account.address.clone();
         blocking(move || {
             let read = heads.read(&headers.iter().map(Vec::as_slice).collect_vec());
             Ok(read
@@ -530,7 +524,8 @@ impl Reading<'_> {
 
     /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
     async fn write_companies(&self) -> Reply<()> {
-        let (api, address) = (self.api, &self.mailbox.account.address);
+        let api = self.api;
+        let address = &self.mailbox.account.address;
         let Ledger {
             has_waiting,
             mut import,
@@ -558,10 +553,13 @@ impl Reading<'_> {
             mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::written(api, first, last).await?;
             import = imported.import.or(import);
-            let (address, import, has_waiting) = (address.clone(), import.clone(), next.is_some());
+            let address = address.clone();
+            let import = import.clone();
+            let has_waiting = next.is_some();
             api.change_row(move |ledger: &mut Ledger| {
                 ledger.of(&address).new.companies += imported.new;
-                (ledger.import, ledger.has_waiting) = (import, has_waiting);
+                ledger.import = import;
+                ledger.has_waiting = has_waiting;
             })
             .await?;
         }

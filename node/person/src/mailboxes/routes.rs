@@ -37,10 +37,8 @@ impl From<Mailbox> for MailboxJson {
             ..
         }: Mailbox,
     ) -> Self {
-        let (imap, smtp) = (
-            account.imap.url(Service::Imap),
-            account.smtp.map(|smtp| smtp.url(Service::Smtp)),
-        );
+        let imap = account.imap.url(Service::Imap);
+        let smtp = account.smtp.map(|smtp| smtp.url(Service::Smtp));
         Self {
             mailbox: account.address,
             imap,
@@ -212,7 +210,9 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
                 ..
             }),
         ) => {
-            let (user, smtp, ca) = (user.unwrap_or(old.user), smtp.or(old.smtp), ca.or(old.ca));
+            let user = user.unwrap_or(old.user);
+            let smtp = smtp.or(old.smtp);
+            let ca = ca.or(old.ca);
             (
                 Account {
                     address,

@@ -62,10 +62,8 @@ mod tests {
 
     #[test]
     fn only_the_callers_own_open_socket_names_its_user() {
-        let (from, to) = (
-            "127.0.0.1:4096".parse().unwrap(),
-            "127.0.0.1:80".parse().unwrap(),
-        );
+        let from = "127.0.0.1:4096".parse().unwrap();
+        let to = "127.0.0.1:80".parse().unwrap();
         let user = |ends: &str| user_of(&format!("3: {ends} 0:0 00:0 0 1000 0 188"), from, to);
         assert_eq!(user("0100007F:1000 0100007F:0050 01"), Some(1000));
         assert_eq!(

@@ -62,10 +62,8 @@ fn process_of(from: SocketAddr, to: SocketAddr) -> Option<u32> {
         )
     };
     let four = four.iter().map(|row| {
-        let (local, remote) = (
-            row.dwLocalAddr.to_ne_bytes().into(),
-            row.dwRemoteAddr.to_ne_bytes().into(),
-        );
+        let local = row.dwLocalAddr.to_ne_bytes().into();
+        let remote = row.dwRemoteAddr.to_ne_bytes().into();
         (
             end(local, row.dwLocalPort),
             end(remote, row.dwRemotePort),
@@ -74,7 +72,8 @@ fn process_of(from: SocketAddr, to: SocketAddr) -> Option<u32> {
         )
     });
     let six = six.iter().map(|row| {
-        let (local, remote) = (row.ucLocalAddr.into(), row.ucRemoteAddr.into());
+        let local = row.ucLocalAddr.into();
+        let remote = row.ucRemoteAddr.into();
         (
             end(local, row.dwLocalPort),
             end(remote, row.dwRemotePort),
@@ -98,7 +97,8 @@ unsafe fn rows<Row: Copy>(family: u16) -> Vec<Row> {
     for _ in 0..8 {
         let mut buffer = vec![0_u32; size_bytes as usize / 2];
         size_bytes = size_of_val(&buffer[..]) as u32;
-        let (at, class) = (buffer.as_mut_ptr(), TCP_TABLE_OWNER_PID_ALL);
+        let at = buffer.as_mut_ptr();
+        let class = TCP_TABLE_OWNER_PID_ALL;
         // SAFETY: the buffer has this size. After a success it holds a count and so many rows, all
         // aligned as `u32`.
         unsafe {
@@ -134,7 +134,8 @@ mod tests {
     fn the_table_of_windows_names_our_process_for_our_own_call_only() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let call = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
-        let (from, to) = (call.local_addr().unwrap(), call.peer_addr().unwrap());
+        let from = call.local_addr().unwrap();
+        let to = call.peer_addr().unwrap();
         assert_eq!(process_of(from, to), Some(std::process::id()));
         assert!(is_own_process(from, to));
         assert!(!is_own_process(

@@ -123,7 +123,8 @@ impl Popup {
     }
 
     pub fn is_clicked(&self, within: Duration) -> bool {
-        let (shown, channel) = (Instant::now(), self.bus.channel());
+        let shown = Instant::now();
+        let channel = self.bus.channel();
         while let Some(left) = within.checked_sub(shown.elapsed())
             && let Ok(signal) = channel.blocking_pop_message(left)
         {

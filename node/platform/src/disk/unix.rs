@@ -39,11 +39,9 @@ pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<(
 #[cfg(target_os = "macos")]
 #[expect(unsafe_code, reason = "the standard library takes no space in advance")]
 pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<()> {
-    let (fst_flags, fst_posmode, fst_length) = (
-        libc::F_ALLOCATEALL,
-        libc::F_PEOFPOSMODE,
-        size_bytes.cast_signed(),
-    );
+    let fst_flags = libc::F_ALLOCATEALL;
+    let fst_posmode = libc::F_PEOFPOSMODE;
+    let fst_length = size_bytes.cast_signed();
     let mut wanted = libc::fstore_t {
         fst_flags,
         fst_posmode,
@@ -76,7 +74,10 @@ mod tests {
     #[test]
     fn what_is_kept_for_root_is_not_free() {
         let mut told = rustix::fs::statvfs(tempfile::tempdir().unwrap().path()).unwrap();
-        (told.f_frsize, told.f_blocks, told.f_bfree, told.f_bavail) = (512, 100, 7, 2);
+        told.f_frsize = 512;
+        told.f_blocks = 100;
+        told.f_bfree = 7;
+        told.f_bavail = 2;
         assert_eq!(in_bytes(told), (1_024, 51_200));
     }
 }

@@ -20,7 +20,9 @@ use crate::win32;
 )]
 pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
     // A network share needs the final backslash.
-    let (name, mut free, mut whole) = (win32::wide(dir.join("")), 0, 0);
+    let name = win32::wide(dir.join(""));
+    let mut free = 0;
+    let mut whole = 0;
     // SAFETY: the name has a final zero, and all three outlive the call.
     win32::check(unsafe {
         GetDiskFreeSpaceExW(name.as_ptr(), &raw mut free, &raw mut whole, null_mut())

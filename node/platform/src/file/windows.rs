@@ -118,7 +118,8 @@ fn other_with(path: &Path, wanted: u32) -> Option<String> {
 }
 
 pub fn command_to_hide(quoted: &str, is_directory: bool) -> String {
-    let (me, handed_down) = (own_sid(), if is_directory { "(OI)(CI)" } else { "" });
+    let me = own_sid();
+    let handed_down = if is_directory { "(OI)(CI)" } else { "" };
     format!(
         "icacls {quoted} /reset; icacls {quoted} /inheritance:r /grant:r \"*{me}:{handed_down}F\""
     )

@@ -35,10 +35,8 @@ impl OpenFile {
     }
 
     pub fn is_at(&self, path: &Path) -> io::Result<bool> {
-        let (found, at_path) = (
-            self.0.metadata().map_err(io::Error::other)?,
-            fs::metadata(path)?,
-        );
+        let found = self.0.metadata().map_err(io::Error::other)?;
+        let at_path = fs::metadata(path)?;
         Ok((at_path.dev(), at_path.ino()) == (found.dev(), found.ino()))
     }
 
@@ -198,7 +196,8 @@ mod tests {
     #[test]
     fn a_home_that_was_moved_or_replaced_or_removed_is_not_in_its_place() {
         let outside = tempfile::tempdir().unwrap();
-        let (dir, away) = (outside.path().join("allod"), outside.path().join("away"));
+        let dir = outside.path().join("allod");
+        let away = outside.path().join("away");
         let home = create(&dir).unwrap();
         assert!(home.place().is_kept());
         fs::rename(&dir, &away).unwrap();

@@ -55,7 +55,8 @@ impl OpenFile {
     }
 
     pub fn with_content(path: &Path) -> io::Result<Self> {
-        let (found, mut file) = (Self::at(path)?, File::open(path)?);
+        let found = Self::at(path)?;
+        let mut file = File::open(path)?;
         let mut content = Zeroizing::new(vec![
             0;
             file.metadata()?.len().min(CONTENT_MAX_BYTES)
@@ -113,7 +114,8 @@ pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
     reason = "the standard library gives a new directory the rights of its parent"
 )]
 pub fn create_directory(dir: &Path) -> io::Result<()> {
-    let (name, private) = (win32::wide(dir), Descriptor::private(true)?);
+    let name = win32::wide(dir);
+    let private = Descriptor::private(true)?;
     // SAFETY: the name has a final zero, and both it and the descriptor outlive the call.
     win32::check(unsafe { CreateDirectoryW(name.as_ptr(), &private.attributes()) })
 }

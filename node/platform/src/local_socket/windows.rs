@@ -79,7 +79,8 @@ impl Listener {
     reason = "tokio takes a security descriptor only as a pointer"
 )]
 fn instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
-    let (private, mut options) = (Descriptor::private(false)?, ServerOptions::new());
+    let private = Descriptor::private(false)?;
+    let mut options = ServerOptions::new();
     let mut attributes = private.attributes();
     options
         .first_pipe_instance(is_first)
@@ -176,10 +177,8 @@ fn ending(path: &Path) -> io::Result<String> {
 
 /// Anything but the name of this directory's pipe on this computer is refused.
 fn name_in(path: &Path) -> io::Result<PathBuf> {
-    let (text, ending) = (
-        io::read_to_string(open_file(path)?.take(256)).unwrap_or_default(),
-        ending(path)?,
-    );
+    let text = io::read_to_string(open_file(path)?.take(256)).unwrap_or_default();
+    let ending = ending(path)?;
     let is_plain = |name: &str| {
         name.bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')

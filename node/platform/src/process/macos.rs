@@ -33,7 +33,8 @@ pub fn give_back_memory() {
 
 /// The processor time of a process, and its memory with the pages that the system has compressed.
 pub fn usage_of(process: u32) -> Option<(Duration, u64)> {
-    let (mut usage, mut ratio) = (MaybeUninit::<libc::rusage_info_v0>::zeroed(), [1; 2]);
+    let mut usage = MaybeUninit::<libc::rusage_info_v0>::zeroed();
+    let mut ratio = [1; 2];
     // SAFETY: each call writes the structure that it is given, which outlives it. All-zero is a
     // valid value.
     let usage = unsafe {

@@ -60,10 +60,8 @@ pub fn keep_out_others() -> io::Result<()> {
     }
     // The user may still see, await and end the process. The entry for `OW` removes their right to
     // change this list.
-    let (me, rights) = (
-        win32::own_sid(),
-        PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE,
-    );
+    let me = win32::own_sid();
+    let rights = PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE;
     let list = Descriptor::parse(&format!(
         "D:P(A;;{rights:#x};;;{me})(A;;RC;;;S-1-3-4)(A;;GA;;;SY)"
     ))?;

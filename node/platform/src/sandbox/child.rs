@@ -51,7 +51,8 @@ pub fn serve(jobs: &[&Job], name: &str) -> ! {
 }
 
 fn work(job: &Job) -> io::Result<()> {
-    let (mut socket, mut memory_bytes) = (system::connection()?, [0; 8]);
+    let mut socket = system::connection()?;
+    let mut memory_bytes = [0; 8];
     socket.read_exact(&mut memory_bytes)?;
     let confined = system::confine(u64::from_le_bytes(memory_bytes));
     socket.write_all(&[if confined.is_ok() {
@@ -172,7 +173,8 @@ impl Read for Remote<'_> {
             ]
             .concat();
             write_frame(&mut *self.parent.socket.borrow_mut(), WANT, &want)?;
-            (self.block, self.block_at) = (self.parent.receive()?, self.position);
+            self.block = self.parent.receive()?;
+            self.block_at = self.position;
         }
         let read = (&self.block[(self.position - self.block_at) as usize..]).read(buffer)?;
         self.position += read as u64;

@@ -95,7 +95,8 @@ impl<F: Read + Seek> Stream<F> {
         file: F,
         size_bytes: Option<u64>,
     ) -> Self {
-        let (is_size_known, size_bytes) = (size_bytes.is_some(), size_bytes.unwrap_or_default());
+        let is_size_known = size_bytes.is_some();
+        let size_bytes = size_bytes.unwrap_or_default();
         Self {
             channel,
             file,

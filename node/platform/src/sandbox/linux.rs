@@ -69,7 +69,8 @@ pub(super) fn resident_bytes(child: &Child) -> u64 {
 }
 
 pub(super) fn processor_time(child: &Child) -> Option<Duration> {
-    let (process, mut clock) = (child.id().try_into().ok()?, 0);
+    let process = child.id().try_into().ok()?;
+    let mut clock = 0;
     let mut time = libc::timespec {
         tv_sec: 0,
         tv_nsec: 0,

@@ -33,7 +33,8 @@ pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
 }
 
 fn try_all(parent: &Parent) -> io::Result<()> {
-    let (file, [program, arguments @ ..]): (PathBuf, _) = (parent.order()?, ANY_PROGRAM);
+    let file: PathBuf = parent.order()?;
+    let [program, arguments @ ..] = ANY_PROGRAM;
     // The standard library panics if Windows won't start its sockets.
     let sends = catch_unwind(|| {
         UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?.send_to(&[], (Ipv4Addr::LOCALHOST, 9))

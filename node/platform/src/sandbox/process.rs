@@ -115,7 +115,8 @@ struct Process {
 impl Process {
     fn start(job: &'static Job, memory_most_bytes: u64) -> io::Result<Self> {
         let slot = job.slots.take(job.limits.children);
-        let ((tell, started), (starter, dropped)) = (mpsc::channel(), mpsc::channel());
+        let (tell, started) = mpsc::channel();
+        let (starter, dropped) = mpsc::channel();
         // The child dies with the thread that starts it, and a pool's threads come and go.
         thread::Builder::new()
             .name("sandbox".to_owned())
@@ -133,8 +134,12 @@ impl Process {
                 let _ = dropped.recv();
             })?;
         let (child, socket) = started.recv().map_err(io::Error::other)??;
-        let (watch, processor_most, weighed) = (Watch::default(), Duration::ZERO, Instant::now());
-        let (verdict, _starter, _slot) = (None, starter, slot);
+        let watch = Watch::default();
+        let processor_most = Duration::ZERO;
+        let weighed = Instant::now();
+        let verdict = None;
+        let _starter = starter;
+        let _slot = slot;
         Ok(Self {
             child,
             socket,
@@ -235,7 +240,8 @@ impl Lease {
         let mut known = locked(&idle.0).take();
         // If the idle child has died, the next file is not to blame and gets a new one.
         known.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
-        let (is_new, memory_bytes) = (known.is_none(), job.limits.memory_bytes.of(size_bytes));
+        let is_new = known.is_none();
+        let memory_bytes = job.limits.memory_bytes.of(size_bytes);
         let mut process = match known {
             Some(process) => process,
             None => BufReader::with_capacity(
@@ -256,7 +262,8 @@ impl Lease {
         lease.allow_for(size_bytes);
         if is_new {
             // The child has seen no file yet, so its answer can be trusted.
-            let (memory, mut answer) = (memory_bytes.to_le_bytes(), [0]);
+            let memory = memory_bytes.to_le_bytes();
+            let mut answer = [0];
             lease
                 .write_all(&memory)
                 .and_then(|()| lease.read_exact(&mut answer))

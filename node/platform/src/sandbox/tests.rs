@@ -41,7 +41,8 @@ fn obey(parent: &Parent) -> io::Result<()> {
         "count" => parent.send_json(&FILES.fetch_add(1, Ordering::Relaxed)),
         "echo" => parent.send(&parent.whole_file()?),
         "tail" => {
-            let (mut file, mut tail) = (parent.file(), Vec::new());
+            let mut file = parent.file();
+            let mut tail = Vec::new();
             let read = file
                 .seek(SeekFrom::Start(700_000))
                 .and_then(|_| file.read_to_end(&mut tail));
@@ -84,7 +85,8 @@ fn recurse(depth: u64) -> u8 {
 }
 
 fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
-    let (mut stream, mut all) = (sandbox.run(&order, io::empty(), Some(0))?, Vec::new());
+    let mut stream = sandbox.run(&order, io::empty(), Some(0))?;
+    let mut all = Vec::new();
     while let Some(frame) = stream.frame(100)? {
         all.extend(frame);
     }
@@ -106,7 +108,8 @@ fn serving() {
 #[test]
 fn a_child_reaches_no_file_socket_program_or_variable() {
     serving();
-    let (found, sandbox) = (gaps(), Sandbox::of(&OBEDIENT));
+    let found = gaps();
+    let sandbox = Sandbox::of(&OBEDIENT);
     // Wine enforces neither the limits of a job nor an integrity level.
     let expected: &[Gap] = match crate::SYSTEM {
         "linux" => &[],

@@ -104,7 +104,8 @@ impl Socket {
     /// Waits until Windows is done with an operation and its buffer, and returns how many bytes it
     /// moved.
     fn outcome(&self, operation: *const OVERLAPPED, is_cancelled: bool) -> io::Result<usize> {
-        let (pipe, mut count) = (self.pipe.as_raw_handle(), 0);
+        let pipe = self.pipe.as_raw_handle();
+        let mut count = 0;
         // SAFETY: the operation was begun on this pipe, and stays in place until this returns.
         unsafe {
             if is_cancelled {
@@ -129,11 +130,10 @@ fn begun(returned: i32) -> io::Result<()> {
 impl Read for Socket {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.flush()?;
-        let (mut operation, length) = (
-            self.operation(),
-            buffer.len().min(BUFFER_BYTES as usize) as u32,
-        );
-        let (pipe, operation) = (self.pipe.as_raw_handle(), &raw mut operation);
+        let mut operation = self.operation();
+        let length = buffer.len().min(BUFFER_BYTES as usize) as u32;
+        let pipe = self.pipe.as_raw_handle();
+        let operation = &raw mut operation;
         // SAFETY: the buffer has this length, and `outcome` waits for the read to end.
         let read =
             begun(unsafe { ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation) });
@@ -150,10 +150,8 @@ impl Read for Socket {
 impl Write for Socket {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.flush()?;
-        let (pipe, length) = (
-            self.pipe.as_raw_handle(),
-            bytes.len().min(BUFFER_BYTES as usize),
-        );
+        let pipe = self.pipe.as_raw_handle();
+        let length = bytes.len().min(BUFFER_BYTES as usize);
         let operation = self.operation();
         let (operation, copy) = &mut **self
             .writing
@@ -190,17 +188,17 @@ impl Drop for Socket {
 /// Starts this program again within a job, with a pipe as its standard input. It sees no file
 /// before this returns.
 pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child, Socket)> {
-    let (name, private, job) = (
-        unused_name(),
-        Descriptor::private(false)?,
-        job(memory_bytes)?,
-    );
-    let (wide, attributes) = (win32::wide(&name), private.attributes());
+    let name = unused_name();
+    let private = Descriptor::private(false)?;
+    let job = job(memory_bytes)?;
+    let wide = win32::wide(&name);
+    let attributes = private.attributes();
     let mode = PIPE_ACCESS_DUPLEX | FILE_FLAG_OVERLAPPED | FILE_FLAG_FIRST_PIPE_INSTANCE;
     // SAFETY: the name has a final zero, and it and the descriptor outlive the call. Both new
     // handles are ours.
     let (pipe, event) = unsafe {
-        let (local, size) = (PIPE_REJECT_REMOTE_CLIENTS, BUFFER_BYTES);
+        let local = PIPE_REJECT_REMOTE_CLIENTS;
+        let size = BUFFER_BYTES;
         let pipe = win32::owned(CreateNamedPipeW(
             wide.as_ptr(),
             mode,
@@ -256,10 +254,8 @@ fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
         | JOB_OBJECT_LIMIT_PROCESS_TIME
         | JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE
         | JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION;
-    let (class, size) = (
-        JobObjectExtendedLimitInformation,
-        size_of_val(&limits) as u32,
-    );
+    let class = JobObjectExtendedLimitInformation;
+    let size = size_of_val(&limits) as u32;
     // SAFETY: the new handle is ours. The limits have this size, and outlive the call.
     unsafe {
         let job = win32::owned(CreateJobObjectW(null(), null()))?;
@@ -274,7 +270,8 @@ fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
 }
 
 pub(super) fn processor_time(child: &Child) -> Option<Duration> {
-    let (process, mut times): (HANDLE, _) = (child.as_raw_handle(), [FILETIME::default(); 4]);
+    let process: HANDLE = child.as_raw_handle();
+    let mut times = [FILETIME::default(); 4];
     let [began, ended, kernel, user] = &mut times;
     // SAFETY: the handle is open, and the four times outlive the call.
     check(unsafe { GetProcessTimes(process, began, ended, kernel, user) }).ok()?;
@@ -307,10 +304,8 @@ pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
         Sid: (&raw mut untrusted).cast(),
         Attributes: SE_GROUP_INTEGRITY.cast_unsigned(),
     };
-    let (label, token) = (
-        TOKEN_MANDATORY_LABEL { Label: level },
-        win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?,
-    );
+    let label = TOKEN_MANDATORY_LABEL { Label: level };
+    let token = win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?;
     let size = size_of_val(&label) as u32;
     // SAFETY: the label has this size, and it and its SID outlive the call. A crash then shows no
     // dialog.

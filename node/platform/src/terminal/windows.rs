@@ -20,11 +20,10 @@ pub fn open() -> io::Result<File> {
 
 /// Bytes would be shown in the console's code page, which is rarely UTF-8.
 pub fn write(text: &str) -> io::Result<()> {
-    let (console, units) = (
-        File::options().write(true).open("CONOUT$")?,
-        Vec::from_iter(text.encode_utf16()),
-    );
-    let (handle, mut written) = (console.as_raw_handle(), 0);
+    let console = File::options().write(true).open("CONOUT$")?;
+    let units = Vec::from_iter(text.encode_utf16());
+    let handle = console.as_raw_handle();
+    let mut written = 0;
     // SAFETY: the handle is open, the text has this length, and both it and `written` outlive the
     // call.
     crate::win32::check(unsafe {

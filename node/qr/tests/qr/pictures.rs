@@ -177,7 +177,8 @@ fn a_jpeg_that_claims_a_huge_picture_is_refused_by_its_header() {
     let claimed = 65_000_u16.to_be_bytes();
     file[frame + 5..frame + 7].copy_from_slice(&claimed);
     file[frame + 7..frame + 9].copy_from_slice(&claimed);
-    let (width, height) = (65_000, 65_000);
+    let width = 65_000;
+    let height = 65_000;
     assert_eq!(read(&file), Err(ReadError::TooLarge { width, height }));
 }
 
@@ -191,7 +192,8 @@ fn crc32(bytes: &[u8]) -> u32 {
 
 #[test]
 fn the_largest_picture_is_read_and_its_search_ends() {
-    let (width, height) = (8_000, 6_250);
+    let width = 8_000;
+    let height = 6_250;
     assert_eq!(u64::from(width) * u64::from(height), PICTURE_PIXELS_MAX);
     let mut wall = GrayImage::from_pixel(width, height, Luma([200]));
     assert_eq!(read(&png(&wall)), Err(ReadError::NoCode { width, height }));
@@ -265,7 +267,8 @@ fn codes_with_random_damage_give_the_right_text_or_none() {
     for round in 0..120 {
         let mut picture = drawn.clone();
         for _ in 0..round {
-            let (x, y) = (number() as u32 % side * 8, number() as u32 % side * 8);
+            let x = number() as u32 % side * 8;
+            let y = number() as u32 % side * 8;
             for (dx, dy) in (0..64).map(|i| (i % 8, i / 8)) {
                 picture.get_pixel_mut(x + dx, y + dy).0[0] ^= 255;
             }
@@ -284,7 +287,8 @@ fn codes_with_random_damage_give_the_right_text_or_none() {
 #[test]
 fn colour_of_every_depth_is_read() {
     let code = image::load_from_memory(&Code::of("ALLOD:A").unwrap().png()).unwrap();
-    let (width, height) = (code.width(), code.height());
+    let width = code.width();
+    let height = code.height();
     for (bytes, colour) in [
         (code.to_rgb8().into_raw(), ExtendedColorType::Rgb8),
         (code.to_rgba8().into_raw(), ExtendedColorType::Rgba8),

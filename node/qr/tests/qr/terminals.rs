@@ -66,7 +66,8 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
     let line_height = font.height + font.line_gap;
     let height = line_height * u32::try_from(lines.len()).unwrap();
     let mut screen = GrayImage::from_pixel(90 * font.width, height, Luma([own_paper]));
-    let (mut paper, mut ink) = (own_paper, own_ink);
+    let mut paper = own_paper;
+    let mut ink = own_ink;
     for (row, line) in (0..).zip(lines) {
         let mut characters = line.chars();
         let mut column = 0;
@@ -89,7 +90,8 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
                     ' ' => false,
                     _ => x % 3 == 1 && y % 4 == 1,
                 };
-                let (x, y) = (column * font.width + x, row * line_height + y);
+                let x = column * font.width + x;
+                let y = row * line_height + y;
                 screen.put_pixel(x, y, Luma([if inked { ink } else { paper }]));
             }
             column += 1;

@@ -126,7 +126,8 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_is_lent_is_read_until_it_is_taken_back_and_all_of_it_survives_restarts() {
-    let (alice, shop) = (Running::new().await, Running::new().await);
+    let alice = Running::new().await;
+    let shop = Running::new().await;
     pair(&alice, &shop, ("alice", "shop")).await;
     alice
         .done(
@@ -192,7 +193,8 @@ async fn what_is_lent_is_read_until_it_is_taken_back_and_all_of_it_survives_rest
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_locked_node_forgets_nothing_and_its_peer_finds_it_again() {
-    let (alice, shop) = (Running::new().await, Running::new().await);
+    let alice = Running::new().await;
+    let shop = Running::new().await;
     pair(&alice, &shop, ("alice", "shop")).await;
     shop.until("/v1/peers/alice", |peer| peer["online"] == true)
         .await;
@@ -241,7 +243,8 @@ async fn a_removed_record_is_gone_from_the_node_and_the_vault_still_opens() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_names() {
-    let (alice, shop) = (Running::new().await, Running::new().await);
+    let alice = Running::new().await;
+    let shop = Running::new().await;
     pair(&alice, &shop, ("alice", "shop")).await;
     alice
         .done(
@@ -288,7 +291,8 @@ async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_n
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn whoever_lends_is_told_of_the_last_use_and_until_when_what_was_taken_back_may_be_read() {
-    let (alice, shop) = (Running::new().await, Running::new().await);
+    let alice = Running::new().await;
+    let shop = Running::new().await;
     pair(&alice, &shop, ("alice", "shop")).await;
     let mut grants = Vec::new();
     for (path, mode) in [

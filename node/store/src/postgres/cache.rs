@@ -132,12 +132,15 @@ impl Generation {
 
     /// Adds a range, and joins it with those that it touches.
     fn cover(&mut self, start: &[u8], end: &[u8]) {
-        let (mut start, mut end): (Box<[u8]>, Box<[u8]>) = (start.into(), end.into());
+        let mut start: Box<[u8]> = start.into();
+        let mut end: Box<[u8]> = end.into();
         while let Some((from, to)) = self.range_before(&end).filter(|(_, to)| **to >= *start) {
-            let (from, to): (Box<[u8]>, Box<[u8]>) = (from.into(), to.into());
+            let from: Box<[u8]> = from.into();
+            let to: Box<[u8]> = to.into();
             self.ranges.remove(&from);
             self.size_bytes -= from.len() + to.len() + ENTRY_BYTES;
-            (start, end) = (start.min(from), end.max(to));
+            start = start.min(from);
+            end = end.max(to);
         }
         self.size_bytes += start.len() + end.len() + ENTRY_BYTES;
         self.ranges.insert(start, end);

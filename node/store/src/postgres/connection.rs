@@ -55,12 +55,11 @@ impl Warnings {
 impl Connection {
     /// Connects to the first host that lets us in. The current runtime drives the connection.
     pub async fn open(target: &Target) -> Result<Self, Fault> {
-        let (tls, within) = (
-            MakeRustlsConnect::new(target.tls()?),
-            target.connect_within(),
-        );
-        let (mut hosts, mut tries, mut fault) =
-            (target.hosts().into_iter(), JoinSet::new(), Fault::Lost);
+        let tls = MakeRustlsConnect::new(target.tls()?);
+        let within = target.connect_within();
+        let mut hosts = target.hosts().into_iter();
+        let mut tries = JoinSet::new();
+        let mut fault = Fault::Lost;
         let has_others = hosts.len() > 1;
         let ((client, mut connection), host) = loop {
             if let Some(host) = hosts.next() {
@@ -87,7 +86,8 @@ impl Connection {
         if connection.parameter("server_encoding") != Some("UTF8") {
             return Err(Fault::Encoding);
         }
-        let ((is_open, open), warnings) = (watch::channel(()), Warnings::default());
+        let (is_open, open) = watch::channel(());
+        let warnings = Warnings::default();
         let warned = warnings.clone();
         let task = tokio::spawn(async move {
             let _is_open = is_open;

@@ -209,10 +209,8 @@ impl Database {
         settings: &[u8],
     ) -> Result<bool, DatabaseError> {
         let row = shard.to_string();
-        let (vault, settings) = (
-            self.secret.seal("vault", &row, vault),
-            self.secret.seal("settings", &row, settings),
-        );
+        let vault = self.secret.seal("vault", &row, vault);
+        let settings = self.secret.seal("settings", &row, settings);
         // A number may have been in use before the database went back. Shard 0 may be moved in from
         // an old copy.
         let position = if shard == 0 {
@@ -289,7 +287,8 @@ impl Database {
             &[&names, &versions, &(COMPANY_PAGE as i64)],
         )?;
         let opened = |row: &Row| {
-            let (blinded, version): (&str, i64) = (row.try_get(0)?, row.try_get(1)?);
+            let blinded: &str = row.try_get(0)?;
+            let version: i64 = row.try_get(1)?;
             let damaged = || DatabaseError::Damaged("company");
             let plain =
                 self.secret
@@ -328,7 +327,9 @@ impl Database {
         &self,
         rows: &[(&str, i64, &[u8])],
     ) -> Result<Vec<bool>, DatabaseError> {
-        let (mut names, mut versions, mut values) = (Vec::new(), Vec::new(), Vec::new());
+        let mut names = Vec::new();
+        let mut versions = Vec::new();
+        let mut values = Vec::new();
         for (name, former, value) in rows {
             let version = former + 1;
             let (blinded, sealed) = seal_company_row(&self.secret, name, version, value);
@@ -413,8 +414,9 @@ impl Database {
     pub fn replicas(&self) -> Result<Replicas, DatabaseError> {
         let row = self.one(schema::REPLICAS, &[])?;
         let synchronous = (row.try_get::<_, i64>(2)? == 0).then_some(row.try_get(1)?);
-        let (following, is_waited_for, is_synced) =
-            (row.try_get(0)?, row.try_get(3)?, row.try_get(4)?);
+        let following = row.try_get(0)?;
+        let is_waited_for = row.try_get(3)?;
+        let is_synced = row.try_get(4)?;
         Ok(Replicas {
             following,
             synchronous,
@@ -455,8 +457,9 @@ impl Database {
             let notice = notice
                 .and_then(|plain| serde_json::from_slice(&plain).ok())
                 .unwrap_or_default();
-            let (writer, position, company_version) =
-                (row.try_get(2)?, row.try_get(3)?, row.try_get(5)?);
+            let writer = row.try_get(2)?;
+            let position = row.try_get(3)?;
+            let company_version = row.try_get(5)?;
             // No shard gets this far. Noted as a mark, such a number would stop its home for good.
             if !(0..i64::MAX / 2).contains(&position) {
                 return Err(DatabaseError::Damaged("position"));

@@ -119,7 +119,8 @@ impl Fetch {
         let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
         let mut found = found.into_iter().peekable();
         for ((start, end), limit) in starts.into_iter().zip(&ranges.ends).zip(&ranges.limits) {
-            let (first, mut first_unknown) = (fetch.rows.len(), None);
+            let first = fetch.rows.len();
+            let mut first_unknown = None;
             while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
                 match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < *limit)
                 {

@@ -41,10 +41,8 @@ impl Marks {
     /// Opens the file, or makes it. It gets all its space at once, so that a full disk loses no
     /// mark.
     pub(super) fn open(home: &Path) -> io::Result<Self> {
-        let (file, mut bytes) = (
-            file::private().read(true).open(home.join(MARKS_FILE))?,
-            Vec::new(),
-        );
+        let file = file::private().read(true).open(home.join(MARKS_FILE))?;
+        let mut bytes = Vec::new();
         io::Read::read_to_end(&mut io::Read::take(&file, FILE_BYTES as u64), &mut bytes)?;
         if bytes.len() < FILE_BYTES {
             bytes.resize(FILE_BYTES, 0);

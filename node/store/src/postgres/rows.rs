@@ -55,7 +55,8 @@ impl PostgresStore {
     }
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
-        let (cache, rounds_apart) = (RefCell::new(Cache::new(max_bytes)), RefCell::new([0; 256]));
+        let cache = RefCell::new(Cache::new(max_bytes));
+        let rounds_apart = RefCell::new([0; 256]);
         Self {
             shard,
             cache,
@@ -119,8 +120,9 @@ impl View for PostgresStore {
         after: Option<&[u8]>,
         limit: usize,
     ) -> Result<Vec<Row>, StoreFault> {
-        let (mut start, end, mut rows) =
-            (crate::scan_start(prefix, after), end_of(prefix), Vec::new());
+        let mut start = crate::scan_start(prefix, after);
+        let end = end_of(prefix);
+        let mut rows = Vec::new();
         while rows.len() < limit && start < end {
             let wanted = PAGE_ROWS.min(limit - rows.len());
             // A walk through all tables, as for a backup, would push everything else out of the
@@ -160,7 +162,8 @@ impl View for PostgresStore {
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         self.receive_ahead();
-        let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
+        let mut cache = self.cache.borrow_mut();
+        let mut fetched = self.fetched.borrow_mut();
         let is_not_cached =
             |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
         let ranges = Ranges::of(

@@ -125,7 +125,8 @@ impl Session {
                 Fault::Silent
             })??;
             open.connection.warnings.confirm_none()?;
-            (self.open, self.answer_within) = (Some(open), ANSWER_WITHIN);
+            self.open = Some(open);
+            self.answer_within = ANSWER_WITHIN;
             Ok(answer)
         });
         if outcome.is_err() {

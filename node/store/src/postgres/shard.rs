@@ -138,7 +138,8 @@ impl Shard {
         home: &Path,
         pace: Pace,
     ) -> io::Result<Arc<Self>> {
-        let (marks, notice) = (Marks::open(home)?, Notice::default());
+        let marks = Marks::open(home)?;
+        let notice = Notice::default();
         let synced = marks.file()?;
         let known = Known {
             marks,
@@ -263,7 +264,8 @@ impl Shard {
                 self.database.shards_through(&mut session)
             }
         });
-        let (mut known, now) = (self.known(), Instant::now());
+        let mut known = self.known();
+        let now = Instant::now();
         // The writers could not commit either, and get their time again once the database is back.
         let before = std::mem::take(&mut known.members);
         for row in rows? {

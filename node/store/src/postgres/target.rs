@@ -68,7 +68,9 @@ impl Target {
                 .find('?')
                 .map_or(url.len(), |at| host_at + at),
         );
-        let (mut mode, mut roots, mut others) = (None, None, Vec::new());
+        let mut mode = None;
+        let mut roots = None;
+        let mut others = Vec::new();
         for pair in query
             .trim_start_matches('?')
             .split('&')

@@ -133,7 +133,8 @@ impl Outcomes {
     fn read(&mut self, engine: EngineName, dir: &Path) -> String {
         let read = || {
             let store = open(engine, dir, true)?;
-            let (mut missing, mut wrong) = (0, 0);
+            let mut missing = 0;
+            let mut wrong = 0;
             for number in 0..ROWS {
                 match store.get(&key(number))? {
                     Some(found) if found == value(number) => {}
@@ -177,7 +178,8 @@ pub(super) fn copy(from: &Path, to: &Path) {
 /// rewrote when it reopened them, and files that were never closed.
 fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
     let mut outcomes = Outcomes::default();
-    let (sound, killed) = (dir.join("sound"), dir.join("killed"));
+    let sound = dir.join("sound");
+    let killed = dir.join("killed");
     fill(engine, &sound, &killed, ROWS);
     for (life, sound) in [
         ("closed", &sound),
@@ -211,10 +213,8 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
 fn in_a_child(test: &str, engine: EngineName) {
     let dir = tempfile::tempdir().unwrap();
     let output = finish(&mut child(&[], test, engine, dir.path()));
-    let (said, complained) = (
-        String::from_utf8_lossy(&output.stdout),
-        String::from_utf8_lossy(&output.stderr),
-    );
+    let said = String::from_utf8_lossy(&output.stdout);
+    let complained = String::from_utf8_lossy(&output.stderr);
     println!("{said}\n{complained}");
     assert!(output.status.success(), "{:?}", output.status);
     assert!(said.contains("1 passed"));

@@ -51,7 +51,8 @@ fn moments(trace: &str, data_file: &str) -> Vec<Moment> {
     let mut begun: Vec<(String, bool)> = Vec::new();
     for line in trace.lines() {
         let (thread, call) = line.split_once(' ').unwrap();
-        let (thread, call) = (thread.to_owned(), call.trim_start());
+        let thread = thread.to_owned();
+        let call = call.trim_start();
         let resumed = call.starts_with("<... ");
         if resumed {
             let Some(at) = begun.iter().position(|(other, _)| *other == thread) else {
@@ -197,7 +198,8 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
         };
         for file in files {
             let path = format!("{store}/{file}");
-            let (named, open) = (format!("\"{path}\""), format!("<{path}>"));
+            let named = format!("\"{path}\"");
+            let open = format!("<{path}>");
             let made = lines
                 .iter()
                 .position(|line| line.contains("O_CREAT") && line.contains(&named));
@@ -297,10 +299,8 @@ fn what_was_taken_away_does_not_come_back_with_a_power_cut() {
     assert!(output.status.success(), "{output:?}");
     let trace = fs::read_to_string(trace).unwrap();
     let lines: Vec<&str> = trace.lines().collect();
-    let (gone, synced) = (
-        format!("\"{}\"", dir.join("ended").display()),
-        format!("<{}>", dir.display()),
-    );
+    let gone = format!("\"{}\"", dir.join("ended").display());
+    let synced = format!("<{}>", dir.display());
     let taken =
         |line: &&str| line.contains("unlink") && line.contains(&gone) && line.ends_with("= 0");
     let at = lines

@@ -57,7 +57,8 @@ impl Site {
     }
 
     fn on(server: &Server) -> Self {
-        let (port, name) = (server.port, server.new_database());
+        let port = server.port;
+        let name = server.new_database();
         let database = Database::create(target(port, &name), secret()).unwrap();
         let site = Self {
             sql: Sql::to(&target(port, &name)),
@@ -195,7 +196,8 @@ fn a_connection_tells_when_its_host_lets_nobody_else_in() {
     use std::net::{TcpListener, TcpStream};
 
     let site = Site::new();
-    let (front, port) = (TcpListener::bind("127.0.0.1:0").unwrap(), site.port);
+    let front = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = site.port;
     let hosts = format!(
         "127.0.0.1:{},127.0.0.1:1",
         front.local_addr().unwrap().port()

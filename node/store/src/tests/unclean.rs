@@ -28,7 +28,8 @@ fn late(number: u8) -> Vec<u8> {
 /// Makes a store as a kill leaves it, with rows from before and after its last open. Also returns
 /// the running store.
 fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>) {
-    let (live, killed) = (dir.join("live"), dir.join("killed"));
+    let live = dir.join("live");
+    let killed = dir.join("killed");
     let mut store = open(engine, &live, false).unwrap();
     for from in (0..rows).step_by(500) {
         let mut batch = Batch::new();
@@ -275,7 +276,8 @@ fn a_store_that_is_behind_its_count_is_damaged_and_one_ahead_is_not() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let (killed, mut live) = killed(engine, dir.path(), 500);
-        let (older, newer) = (killed.join("commits"), dir.path().join("live/commits"));
+        let older = killed.join("commits");
+        let newer = dir.path().join("live/commits");
         live.commit(&put(b"more", b"1")).unwrap();
         let ahead = dir.path().join("ahead");
         copy(&dir.path().join("live"), &ahead);

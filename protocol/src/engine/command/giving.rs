@@ -172,7 +172,10 @@ impl Live {
         purpose: Purpose,
         is_by_column: bool,
     ) -> StepResult<()> {
-        let (until, lease, ask, agreement) = (None, None, None, None);
+        let until = None;
+        let lease = None;
+        let ask = None;
+        let agreement = None;
         let terms = Terms {
             selectors,
             purpose,

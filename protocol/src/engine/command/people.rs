@@ -44,7 +44,8 @@ impl Live {
         if let Usage::Counted { reason } | Usage::Passed { reason, .. } = usage {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
-        let (mut views, mut spent_bytes) = (Vec::new(), 0);
+        let mut views = Vec::new();
+        let mut spent_bytes = 0;
         for (place, id) in people.iter().enumerate().take(PEOPLE_MAX) {
             if place % loans::PREFETCHED == 0 {
                 loans::prefetch(tx, &people[place..], usage)?;
@@ -88,7 +89,8 @@ impl Live {
             }
             .into());
         }
-        let (peer, mut uses) = (Relationship::named(tx, peer)?, Uses::default());
+        let peer = Relationship::named(tx, peer)?;
+        let mut uses = Uses::default();
         let heard = self.sessions.time_at_least(peer.id, tx.now.running);
         for path in paths {
             let (grant, place) = match reading::read(tx, &peer, path, Some(purpose), heard) {
@@ -128,9 +130,13 @@ impl Live {
         usage: &Usage,
         budget: &mut Budget,
     ) -> StepResult<PersonView> {
-        let (customer, since) = (Chosen::of(tx, id)?.number(), tx.wall());
-        let (name, state, loans) = (String::new(), PeerState::Closed, Vec::new());
-        let (is_paused, withheld) = (false, Vec::new());
+        let customer = Chosen::of(tx, id)?.number();
+        let since = tx.wall();
+        let name = String::new();
+        let state = PeerState::Closed;
+        let loans = Vec::new();
+        let is_paused = false;
+        let withheld = Vec::new();
         let mut view = PersonView {
             id,
             name,
@@ -149,8 +155,10 @@ impl Live {
         if view.is_paused && matches!(usage, Usage::Kept | Usage::Counted { .. }) {
             view.withheld = loans::withheld(tx, &peer, purposes)?;
         }
-        let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
-        let (mut downloaded, mut ends) = (Vec::new(), Vec::new());
+        let heard = self.sessions.time_at_least(id, tx.now.running);
+        let mut is_untold = false;
+        let mut downloaded = Vec::new();
+        let mut ends = Vec::new();
         let mut readable = loans::readable(tx, &peer, purposes, heard)?;
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = loans::for_recipient(tx, readable, to)?;

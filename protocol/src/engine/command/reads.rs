@@ -204,7 +204,8 @@ impl Live {
                         wanted.push(record.field(field));
                     }
                     if wanted.len() == before {
-                        let (peer, record) = (peer.to_owned(), record.to_string());
+                        let peer = peer.to_owned();
+                        let record = record.to_string();
                         return Err(Refusal::NothingOfRecord { peer, record }.into());
                     }
                 }

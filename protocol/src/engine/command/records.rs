@@ -50,10 +50,8 @@ impl Live {
         tx: &mut Tx<'_>,
         mut page: ImportPage,
     ) -> StepResult<ImportedView> {
-        let (items, mut settled) = (
-            std::mem::take(&mut page.items),
-            std::mem::take(&mut page.settled).into_iter(),
-        );
+        let items = std::mem::take(&mut page.items);
+        let mut settled = std::mem::take(&mut page.settled).into_iter();
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
             let taken = import.take(tx, item, settled.next())?;
@@ -243,7 +241,8 @@ impl Live {
         let mut given = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
-        let (mut paths, mut columns) = (BTreeSet::new(), BTreeSet::new());
+        let mut paths = BTreeSet::new();
+        let mut columns = BTreeSet::new();
         for Gone {
             record,
             whose,

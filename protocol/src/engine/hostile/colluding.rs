@@ -30,7 +30,8 @@ fn the_hello_of_another_company_is_not_answered_over_a_link_that_a_person_dialle
     });
     ours.starts_again_as(NodeKind::Person);
     let (link, ..) = ours.calls();
-    (peers[0].link, peers[1].link) = (link, link);
+    peers[0].link = link;
+    peers[1].link = link;
     assert!(!ours.greeted(&mut peers[1], "passed on"));
     assert!(ours.greeted(&mut peers[0], "its own"));
 }

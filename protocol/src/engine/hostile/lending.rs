@@ -137,7 +137,8 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
 #[test]
 fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
-    let (mut busy, mut other) = (peers.remove(0), peers.remove(0));
+    let mut busy = peers.remove(0);
+    let mut other = peers.remove(0);
     // Its grant's id begins with the lowest byte, so its jobs sort first.
     let lowest = GrantId::from_bytes([0; 16]);
     is_lent(&mut ours, &mut busy, lowest, CITY);
@@ -323,8 +324,10 @@ fn a_listing_ends_whatever_ids_others_choose() {
         peer.claims(&mut ours, &asked(AskId::from_bytes(bytes), ""), None)
             .unwrap();
     }
-    let (mut grants, mut asks) = (0, 0);
-    let (mut after, mut after_ask) = (None, None);
+    let mut grants = 0;
+    let mut asks = 0;
+    let mut after = None;
+    let mut after_ask = None;
     for _ in 0..4 {
         let page = Page { limit: 1, after };
         let listed = ours.does(view::Grants {
@@ -409,7 +412,8 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
 fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
-    let (older, older_keys) = (peer.link, peer.keys.take());
+    let older = peer.link;
+    let older_keys = peer.keys.take();
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
     assert!(matches!(
@@ -475,7 +479,8 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
         ..granted
     });
     peer.claims(&mut ours, &body, None).unwrap();
-    let (with, mut used) = (peer.ours, Vec::new());
+    let with = peer.ours;
+    let mut used = Vec::new();
     for outcome in [ServedOutcome::Nothing, ServedOutcome::Value { version: 1 }] {
         let paths = [CITY, street]
             .map(|path| Path::Field(path.parse().unwrap()))
@@ -515,10 +520,8 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
     let told = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
-            let (log, next) = (
-                relationship.my_log,
-                log::own(tx, &relationship).unwrap().next,
-            );
+            let log = relationship.my_log;
+            let next = log::own(tx, &relationship).unwrap().next;
             let bodies = (1..next)
                 .filter_map(|sequence| kinds::kept_body(tx, &relationship, log, sequence).unwrap());
             let reports = bodies
@@ -717,10 +720,8 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     .unwrap();
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
-        let (log, next) = (
-            relationship.my_log,
-            log::own(tx, &relationship).unwrap().next,
-        );
+        let log = relationship.my_log;
+        let next = log::own(tx, &relationship).unwrap().next;
         let here = (1..next).filter(|sequence| {
             tx.has(&Key::entry(
                 peer.ours.scope(log),

@@ -313,16 +313,15 @@ fn notices_reach_the_person_also_after_the_end() {
 #[test]
 fn a_domain_proof_is_kept_only_if_it_was_signed_for_this_side_of_this_relationship() {
     let (mut ours, mut peer) = one(PeerState::Paired);
-    let (row, signer) = (
-        relationship(&mut ours, &peer),
-        SigningIdentity::from_bytes(&[3; 32]),
-    );
+    let row = relationship(&mut ours, &peer);
+    let signer = SigningIdentity::from_bytes(&[3; 32]);
     for (tag, role, kept) in [
         (row.tag, Role::Scanner, true),
         ([0; 32], Role::Scanner, false),
         (row.tag, Role::Inviter, false),
     ] {
-        let (domain, key) = ("shop.example".to_owned(), signer.public().to_bytes());
+        let domain = "shop.example".to_owned();
+        let key = signer.public().to_bytes();
         let mut proof = DomainProof {
             domain,
             key,
@@ -369,7 +368,8 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     );
 
     sets(&mut ours, CITY, "Paris");
-    let (grant, at) = (lends(&mut ours, &peer, CITY), ours.now().wall);
+    let grant = lends(&mut ours, &peer, CITY);
+    let at = ours.now().wall;
     let line = |grant| UseLine {
         grant,
         selector: 0,

@@ -179,10 +179,8 @@ impl Task for List {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DeviceView>> {
         let mut views = Vec::new();
         for (peer, row) in DeviceRow::all(tx)? {
-            let (state, last_seen) = (
-                row.state(tx, &peer)?,
-                log::theirs(tx, &peer)?.last_contact(),
-            );
+            let state = row.state(tx, &peer)?;
+            let last_seen = log::theirs(tx, &peer)?.last_contact();
             let (shown, heard) = row.theirs.unzip();
             let DeviceState {
                 details,

@@ -79,10 +79,8 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     {
         return Ok(());
     }
-    let (until, mode) = (
-        Some(tx.wall().after(Duration::from_secs(offer.keeps_s))),
-        Mode::usual_for(&selectors),
-    );
+    let until = Some(tx.wall().after(Duration::from_secs(offer.keeps_s)));
+    let mode = Mode::usual_for(&selectors);
     let purpose = offer.purpose.clone();
     let lending = Lending {
         peer: peer.petname.clone(),

@@ -216,8 +216,9 @@ pub(crate) fn tell_followers(
     tx: &mut Tx<'_>,
     after: Option<RelationshipId>,
 ) -> StepResult<Option<RelationshipId>> {
-    let (standing, after, mut last) =
-        (OwnOffer::standing(tx)?, after.map(Following::row_key), None);
+    let standing = OwnOffer::standing(tx)?;
+    let after = after.map(Following::row_key);
+    let mut last = None;
     for (_, row) in
         tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)?
     {

@@ -404,7 +404,8 @@ impl OwnOffer {
 
     /// The quotes that were made to this customer.
     pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
-        let (mut theirs, mut after) = (Vec::new(), None);
+        let mut theirs = Vec::new();
+        let mut after = None;
         loop {
             let page =
                 tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;

@@ -92,7 +92,8 @@ impl PeerWish {
         terms: Vec<Clause>,
     ) -> StepResult<IntentId> {
         if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
-            let (peer, verb) = (peer.petname.clone(), "intent".to_owned());
+            let peer = peer.petname.clone();
+            let verb = "intent".to_owned();
             return Err(Refusal::TooManyCases {
                 peer,
                 most: OPEN_MAX as u64,
@@ -100,16 +101,14 @@ impl PeerWish {
             }
             .into());
         }
-        let (
-            id,
-            Need {
-                category,
-                area,
-                last_day,
-                tells,
-                says,
-            },
-        ) = (IntentId::random(tx.rng), need.clone());
+        let id = IntentId::random(tx.rng);
+        let Need {
+            category,
+            area,
+            last_day,
+            tells,
+            says,
+        } = need.clone();
         let body = Wished {
             wish: id,
             category,

@@ -137,7 +137,8 @@ pub(super) fn sign_as_issued(
         },
         None,
     )?;
-    (own.signed, own.outgoing) = (None, None);
+    own.signed = None;
+    own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
     let markets: Vec<MarketUrl> = signed
         .inbox
@@ -145,13 +146,11 @@ pub(super) fn sign_as_issued(
         .iter()
         .map(|one| one.market.clone())
         .collect();
-    let (by, places) = (
-        Claim {
-            domain: signed.seller.domain.clone(),
-            key: signed.seller.key,
-        },
-        places(&markets, &own.offer, &countries(&own.offer)),
-    );
+    let by = Claim {
+        domain: signed.seller.domain.clone(),
+        key: signed.seller.key,
+    };
+    let places = places(&markets, &own.offer, &countries(&own.offer));
     own.note_post(tx, signed.id());
     own.signed = Some(Signed {
         issued,
@@ -237,7 +236,8 @@ impl Task for Postings {
     type Output = (Vec<Posting>, Option<OfferId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let (claim, ours) = (Ours::Show.run(tx)?, markets::ours(tx)?);
+        let claim = Ours::Show.run(tx)?;
+        let ours = markets::ours(tx)?;
         let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
         let wanted = claim
             .as_ref()

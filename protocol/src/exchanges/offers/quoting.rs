@@ -156,7 +156,8 @@ impl Task for QuotePeer {
             return Err(too_many());
         }
         let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
-        let (id, terms) = (wish.key().1, takes_wish_terms.then(|| wish.terms.clone()));
+        let id = wish.key().1;
+        let terms = takes_wish_terms.then(|| wish.terms.clone());
         let audience = Audience::Peer {
             relationship: peer.id,
             wish: id,
@@ -200,11 +201,9 @@ impl Task for QuoteBoard {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let Self { wish, offer } = self;
-        let (id, hash, quotes) = (
-            wish.id(),
-            wish.hash(),
-            Index::Quotes.key().and(wish.id().as_bytes()),
-        );
+        let id = wish.id();
+        let hash = wish.hash();
+        let quotes = Index::Quotes.key().and(wish.id().as_bytes());
         let over = || Refusal::CaseIsOver {
             id: id.to_string(),
             verb: "intents".to_owned(),
@@ -236,15 +235,13 @@ impl Task for QuoteBoard {
             to: Target::Box(one.name),
             is_posted: false,
         };
-        let (post, until) = (
-            Post::Quote(Quote {
-                wish: hash,
-                envelope,
-                seller,
-            })
-            .encode(),
-            until.min(own.offer.until),
-        );
+        let post = Post::Quote(Quote {
+            wish: hash,
+            envelope,
+            seller,
+        })
+        .encode();
+        let until = until.min(own.offer.until);
         own.outgoing = Some(Outgoing {
             post,
             until,

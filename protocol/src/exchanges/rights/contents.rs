@@ -49,7 +49,8 @@ pub struct Place<'a> {
 impl Contents {
     /// Splits values into parts that each fit in an entry.
     pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
-        let (mut parts, mut bytes) = (Vec::<Self>::new(), 0);
+        let mut parts = Vec::<Self>::new();
+        let mut bytes = 0;
         for item in items {
             let size = item.value.encoded_bytes();
             bytes += size;
@@ -89,10 +90,8 @@ impl Contents {
     ) -> Option<Vec<u8>> {
         let (ciphertext, shared) =
             xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
-        let (key, plain) = (
-            place.key(&shared, &ciphertext),
-            Zeroizing::new(self.encode()),
-        );
+        let key = place.key(&shared, &ciphertext);
+        let plain = Zeroizing::new(self.encode());
         Some(seal_behind(
             &ciphertext,
             &key,

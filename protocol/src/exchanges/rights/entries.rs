@@ -205,7 +205,8 @@ impl EntryHandler for Requested {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let (body, now) = (said.body().clone(), tx.wall());
+        let body = said.body().clone();
+        let now = tx.wall();
         if Budget::Requests
             .charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?
             .is_none()

@@ -126,7 +126,8 @@ pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) ->
 pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     for mut parcel in Parcel::open_with(tx, peer)? {
         parcel.drop_payload(tx);
-        (parcel.wanted, parcel.held_until) = (None, None);
+        parcel.wanted = None;
+        parcel.held_until = None;
         parcel.save(tx);
     }
     Ok(())
@@ -135,7 +136,9 @@ pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
 impl Parcel {
     fn new(request: &Request, is_incoming: bool, parts: u32, until: Timestamp) -> Self {
         let (relationship, request) = request.key();
-        let (wanted, sent, held_until) = (None, None, None);
+        let wanted = None;
+        let sent = None;
+        let held_until = None;
         Self {
             relationship,
             request,
@@ -195,14 +198,12 @@ impl Parcel {
             // A peer that asks again and again without acknowledging must not fill our disk.
             self.drop_payload(tx);
             let row: Option<PartRow> = tx.get(&Slot::Outgoing.key(self.key(), part))?;
-            let (body, log) = (
-                Part {
-                    request: self.request,
-                    part,
-                    gone: row.is_none(),
-                },
-                log::own(tx, peer)?.log,
-            );
+            let body = Part {
+                request: self.request,
+                part,
+                gone: row.is_none(),
+            };
+            let log = log::own(tx, peer)?.log;
             self.sent = offer(tx, peer, &body, row.as_ref().map(|row| row.0.as_slice()))?
                 .map(|at| (log, at));
             self.passed = self.passed.max(part + 1);

@@ -83,7 +83,8 @@ fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
 
 pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
     let peer = Relationship::load(tx, request.relationship)?;
-    let (in_doubt, copies_remain) = (is_in_doubt(tx, &peer)?, copies_remain(tx, &request)?);
+    let in_doubt = is_in_doubt(tx, &peer)?;
+    let copies_remain = copies_remain(tx, &request)?;
     let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
     Ok(View {
         state: request.state_at(tx.wall()),
@@ -245,9 +246,11 @@ pub struct Reply {
 impl Reply {
     /// Returns the request, if our side may take this step now.
     pub(crate) fn checked(&self, tx: &Tx<'_>) -> StepResult<Request> {
-        let (step, explanation) = (self.step, &self.explanation);
+        let step = self.step;
+        let explanation = &self.explanation;
         let request = Request::named(tx, &self.request)?;
-        let (id, verb) = (request.shown.to_string(), VERB.to_owned());
+        let id = request.shown.to_string();
+        let verb = VERB.to_owned();
         if request.is_over() {
             return Err(Refusal::CaseIsOver { id, verb }.into());
         }

@@ -137,7 +137,8 @@ pub(super) fn terms(
         return Ok(None);
     }
     let precedents = precedents(tx, peer)?;
-    let (mut selectors, mut used) = (Vec::new(), Vec::new());
+    let mut selectors = Vec::new();
+    let mut used = Vec::new();
     for selector in ask.selectors() {
         let newest = precedents.iter().find(|grant| {
             grant.purpose == ask.purpose

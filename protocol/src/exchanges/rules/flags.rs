@@ -95,7 +95,8 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
 /// person never saw do not count, or a company could ask and withdraw to make a field look
 /// familiar.
 pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
-    let (mut before, mut waiting) = (Vec::new(), Vec::new());
+    let mut before = Vec::new();
+    let mut waiting = Vec::new();
     for other in Ask::with(tx, ask.relationship)?
         .into_iter()
         .filter(|other| !other.is_ours())

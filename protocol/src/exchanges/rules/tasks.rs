@@ -123,7 +123,8 @@ impl Task for Add {
             if rule.lends && lendable(tx, &peer, &rule)?.is_empty() {
                 return Err(Refusal::NothingToLendAgain { peer: name }.into());
             }
-            (rule.peer, company) = (Some(peer.id.long()), peer.petname);
+            rule.peer = Some(peer.id.long());
+            company = peer.petname;
         }
         if let Some((id, _)) = Rule::all(tx)?.into_iter().find(|(_, other)| *other == rule) {
             return view(tx, id, rule);

@@ -81,10 +81,8 @@ impl Stored {
     /// Removes the text from the store, from its old bytes, and from our log if it still waits
     /// there.
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let (key, thread) = (
-            Key::message(self.peer, self.message.number),
-            Thread::of(tx, self.peer)?,
-        );
+        let key = Key::message(self.peer, self.message.number);
+        let thread = Thread::of(tx, self.peer)?;
         tx.delete(&key);
         if let Some((sequence, _)) = thread
             .recent
@@ -117,7 +115,8 @@ impl Stored {
             .into_iter()
             .chain([("with", Value::text(&peer.petname))])
             .map(|(name, value)| {
-                let (name, source) = (FieldName::known(name), SOURCE_TYPED.to_owned());
+                let name = FieldName::known(name);
+                let source = SOURCE_TYPED.to_owned();
                 (
                     name.clone(),
                     FieldView::new(record.field(name).text(), value, 1, self.message.at, source),

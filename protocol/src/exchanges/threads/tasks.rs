@@ -33,10 +33,8 @@ impl Task for Write {
         if self.peer == EVERYBODY {
             return Err(Refusal::MessageToEverybody {}.into());
         }
-        let (peer, text) = (
-            Relationship::paired(tx, &self.peer)?,
-            self.text.trim().to_owned(),
-        );
+        let peer = Relationship::paired(tx, &self.peer)?;
+        let text = self.text.trim().to_owned();
         audit::note_deed(tx, peer.id, Deed::Wrote);
         if text.is_empty() {
             return Err(Refusal::EmptyMessage {}.into());
@@ -228,10 +226,12 @@ impl Task for List {
         } else {
             Key::table(Table::ThreadPlaces)
         };
-        let (is_company, mut views) = (about::is_companys(tx)?, Vec::new());
+        let is_company = about::is_companys(tx)?;
+        let mut views = Vec::new();
         for (key, _) in tx.scan_raw(&prefix, after.as_ref(), self.page.limit.saturating_add(1))? {
             let id = RelationshipId::from_bytes(key.last_id());
-            let (peer, thread) = (Relationship::load(tx, id)?.petname, Thread::of(tx, id)?);
+            let peer = Relationship::load(tx, id)?.petname;
+            let thread = Thread::of(tx, id)?;
             let self_named = is_company && Chosen::of(tx, id)?.words().all(|word| word != peer);
             let Thread {
                 awaits_answer,

@@ -90,7 +90,8 @@ impl OfferView {
             .iter()
             .map(|one| one.market.clone())
             .collect();
-        let (offer, origin) = (signed.offer.clone(), Origin::Market { seller, markets });
+        let offer = signed.offer.clone();
+        let origin = Origin::Market { seller, markets };
         let takes_terms = terms.is_some_and(|terms| takes_terms(&offer, terms));
         Self {
             id: signed.id(),
@@ -109,15 +110,13 @@ fn takes_terms(offer: &Offer, terms: &Set) -> bool {
 }
 
 pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> Held {
-    let (
-        hash,
-        SignedOffer {
-            offer,
-            inbox,
-            wish,
-            seller,
-        },
-    ) = (signed.hash(), signed);
+    let hash = signed.hash();
+    let SignedOffer {
+        offer,
+        inbox,
+        wish,
+        seller,
+    } = signed;
     let seller = Claim {
         domain: seller.domain,
         key: seller.key,
@@ -309,7 +308,8 @@ pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
         );
     }
     sent.retain(|(_, one)| !one.offer.is_postdated(tx.wall()));
-    let (mut all, blocked) = (Vec::new(), blocked(tx)?);
+    let mut all = Vec::new();
+    let blocked = blocked(tx)?;
     for held in wish.offers(tx)?.into_iter().chain(
         sent.into_iter()
             .map(|(peer, offered)| from_peer(peer, offered)),

@@ -133,12 +133,10 @@ pub(crate) fn choose(
         check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
         check_lendable(tx, None, &selector)?;
     }
-    let (at, state, clauses, terms) = (
-        tx.wall(),
-        DealState::AwaitsSeller,
-        terms.clauses,
-        terms.name,
-    );
+    let at = tx.wall();
+    let state = DealState::AwaitsSeller;
+    let clauses = terms.clauses;
+    let terms = terms.name;
     let deal = Deal {
         offer,
         at,
@@ -364,7 +362,8 @@ impl Deal {
         let Some(agreement) = self.agreement(tx, peer)? else {
             return Ok(None);
         };
-        let (offer, agreement) = (&self.offer.offer, Some(agreement));
+        let offer = &self.offer.offer;
+        let agreement = Some(agreement);
         let until = Some(self.lends_until());
         for mode in [Mode::Follow, Mode::Once] {
             let fits = |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
@@ -502,10 +501,8 @@ fn failure(refusal: &Refusal) -> Option<Failure> {
 fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> {
     let mut found = Vec::new();
     for id in Waiting::all(tx)? {
-        let (deal, peer) = (
-            WishRow::find(tx, id)?.and_then(|wish| wish.deal),
-            Relationship::find(tx, peer)?,
-        );
+        let deal = WishRow::find(tx, id)?.and_then(|wish| wish.deal);
+        let peer = Relationship::find(tx, peer)?;
         if let Some((deal, peer)) = deal.zip(peer) {
             found.extend(deal.is_with(tx, &peer)?.then_some(id));
         }
@@ -533,7 +530,8 @@ pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
 pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     for mut wish in WishRow::all(tx)? {
         if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
-            (deal.state, deal.invited) = (DealState::Failed(Failure::Cancelled), None);
+            deal.state = DealState::Failed(Failure::Cancelled);
+            deal.invited = None;
             Waiting::note(tx, &wish)?;
             wish.save(tx);
         }

@@ -101,7 +101,8 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
         ),
     ];
     let view = |(name, value): (&'static str, Option<Value>)| {
-        let (name, source) = (FieldName::known(name), SOURCE_TYPED.to_owned());
+        let name = FieldName::known(name);
+        let source = SOURCE_TYPED.to_owned();
         Some((
             name.clone(),
             FieldView::new(record.field(name).text(), value?, 1, wish.added, source),

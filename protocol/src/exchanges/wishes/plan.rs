@@ -54,11 +54,9 @@ pub(super) fn plan(
 ) -> StepResult<(WishRow, Held, Plan)> {
     let wish = WishRow::open(tx, &wish.long())?;
     let held = picked(tx, &wish, offer)?;
-    let (id, offer, named) = (
-        held.id.to_string(),
-        &held.offer,
-        terms.or_else(|| wish.terms.clone()),
-    );
+    let id = held.id.to_string();
+    let offer = &held.offer;
+    let named = terms.or_else(|| wish.terms.clone());
     if let Source::Typed { from, .. } = held.source {
         return Err(Refusal::OfferIsTyped { from }.into());
     }

@@ -67,7 +67,8 @@ impl Task for Publish {
                 .into())
             };
         }
-        let (receiver, seed) = (XWingSecret::generate(tx.rng), SecretKey::random(tx.rng));
+        let receiver = XWingSecret::generate(tx.rng);
+        let seed = SecretKey::random(tx.rng);
         let address = |url: &MarketUrl| BoxAddress {
             market: url.clone(),
             name: BoxSecret::at(&seed, url).name(),
@@ -143,7 +144,9 @@ impl Task for Errands {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let (ours, mut boxes, mut choices) = (markets::ours(tx)?, Vec::new(), Vec::new());
+        let ours = markets::ours(tx)?;
+        let mut boxes = Vec::new();
+        let mut choices = Vec::new();
         for wish in WishRow::all(tx)? {
             if let Some((publication, need)) =
                 wish.publication.as_ref().zip(wish.published.as_ref())
@@ -275,8 +278,11 @@ impl Task for TakeQuotes {
         let Some(publication) = &wish.publication else {
             return Ok(0);
         };
-        let (hash, blocked) = (Post::hash(&publication.post), compared::blocked(tx)?);
-        let (mut kept, mut new, now) = (wish.offers(tx)?, 0, tx.wall());
+        let hash = Post::hash(&publication.post);
+        let blocked = compared::blocked(tx)?;
+        let mut kept = wish.offers(tx)?;
+        let mut new = 0;
+        let now = tx.wall();
         let counts = |held: &Held| {
             now < held.offer.until
                 && held

@@ -74,7 +74,8 @@ impl Task for SendTo {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let (mut wish, peer) = (WishRow::open(tx, &self.wish)?, company(tx, &self.peer)?);
+        let mut wish = WishRow::open(tx, &self.wish)?;
+        let peer = company(tx, &self.peer)?;
         if !peer.gets_values() {
             return Err(Refusal::PeerPaused { peer: peer.petname }.into());
         }

@@ -321,10 +321,8 @@ mod tests {
         running: Duration,
     ) {
         let mut rng = Counting(0);
-        let (identity, psk) = (
-            AgreementIdentity::random(&mut rng),
-            SecretKey::random(&mut rng),
-        );
+        let identity = AgreementIdentity::random(&mut rng);
+        let psk = SecretKey::random(&mut rng);
         let (_, first) =
             SessionInitiator::start(&identity, &identity.public(), &psk, &[], &mut rng).unwrap();
         let (_, keys) = session::answer(
@@ -347,7 +345,8 @@ mod tests {
 
     #[test]
     fn pending_peers_and_second_sessions_take_no_place_of_a_customer() {
-        let (mut sessions, customers) = (Sessions::default(), SESSIONS_MAX - PENDING_SESSIONS_MAX);
+        let mut sessions = Sessions::default();
+        let customers = SESSIONS_MAX - PENDING_SESSIONS_MAX;
         (0..customers).for_each(|number| greet(&mut sessions, (number, 0), false, Duration::ZERO));
         (1_000..1_200).for_each(|number| greet(&mut sessions, (number, 0), true, PLACE_KEPT));
         assert!((0..customers).all(|number| sessions.is_live(peer(number))));

@@ -138,7 +138,8 @@ impl Sessions {
         let session = self.live.get_mut(&id)?;
         let counter = session.counter;
         session.counter += 1;
-        (session.under_way, session.leaving.is_told) = (true, true);
+        session.under_way = true;
+        session.leaving.is_told = true;
         self.requests.insert(outbound_id, (id, counter));
         let sealed =
             session

@@ -163,7 +163,8 @@ fn of_card(card: &Holding, is_hers: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
         text: String::new(),
     };
     for (field, value) in &card.fields {
-        let (is_own_word, text) = (is_hers(field), value.to_string());
+        let is_own_word = is_hers(field);
+        let text = value.to_string();
         let sort = match field
             .as_str()
             .trim_end_matches(|last: char| last.is_ascii_digit() || last == '_')

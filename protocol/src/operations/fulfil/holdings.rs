@@ -38,7 +38,8 @@ pub(super) struct Holding {
 impl Holding {
     /// Takes out the fields that one of these paths names.
     pub(super) fn take(&mut self, paths: &[String]) -> Self {
-        let (kind, id) = (self.record.kind.as_str(), self.record.id.as_str());
+        let kind = self.record.kind.as_str();
+        let id = self.record.id.as_str();
         let is_named = |(field, _): &(FieldName, Value)| {
             paths
                 .iter()
@@ -128,7 +129,8 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
 /// a record.
 pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Personal, Holding)>> {
     let with_form = |one: Personal| {
-        let ((kind, id), fields) = (one.name(), one.fields());
+        let (kind, id) = one.name();
+        let fields = one.fields();
         (
             one,
             Holding {

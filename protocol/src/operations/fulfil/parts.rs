@@ -197,7 +197,9 @@ impl Task for ListOpen {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
-        let (systems, mut all, mut items) = (System::all(tx)?, Request::all_open(tx)?, Vec::new());
+        let systems = System::all(tx)?;
+        let mut all = Request::all_open(tx)?;
+        let mut items = Vec::new();
         // The cursor is the place in the order, so that it stays good when its own request ends.
         let place = |request: &Request| place(request.answer_due(), &request.shown.long());
         all.retain(|request| {
@@ -373,10 +375,8 @@ impl Task for PutPart {
         if !fits || page + u32::from(more) > PAGES_MAX || !row.is_within_limits() {
             return Err(Refusal::PartTooLarge {}.into());
         }
-        let (from, last) = (
-            key(tx, &request, &system, page),
-            key(tx, &request, &system, PAGES_MAX),
-        );
+        let from = key(tx, &request, &system, page);
+        let last = key(tx, &request, &system, PAGES_MAX);
         let all = Key::system_parts_of(request.relationship, request.body.request.into());
         systems::shred_parts(tx, &all, |row| (&from..=&last).contains(&row))?;
         tx.put(&from, &records);

@@ -69,11 +69,9 @@ impl Marks {
     pub(super) fn of(tx: &Tx<'_>, kind: &Kind, identity: &Identity, said: Option<Whose>) -> Self {
         let within = within(said);
         let mark = |text: &str| tx.identity_tag(kind, &within, text);
-        let (mut given, mut kept, mut former) = (
-            None,
-            Vec::with_capacity(1 + identity.likely.len()),
-            Vec::new(),
-        );
+        let mut given = None;
+        let mut kept = Vec::with_capacity(1 + identity.likely.len());
+        let mut former = Vec::new();
         if let Some(text) = &identity.given {
             let whole = tx.identity_tag(kind, b"", text);
             given = Some(Given {

@@ -47,7 +47,10 @@ pub(super) fn is_another_than(
             .iter()
             .find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
         let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);
-        let (Some(stored), Some((_, brought))) = (stored, brought) else {
+        let Some(stored) = stored else {
+            return Ok(None);
+        };
+        let Some((_, brought)) = brought else {
             return Ok(None);
         };
         Ok(Some([

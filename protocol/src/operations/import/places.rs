@@ -259,7 +259,8 @@ fn in_common(
     number: usize,
     former: &impl ExistingRecord,
 ) -> StoreResult<(usize, bool)> {
-    let (mut common, mut all) = (0, true);
+    let mut common = 0;
+    let mut all = true;
     for (name, value) in &slot.fields {
         let is_there =
             renumbered(name, number).map_or(Ok(false), |name| former.knows(&name, value))?;

@@ -91,7 +91,8 @@ impl Task for Tagging {
     type Output = Plan;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
-        let (Self(mut plan, items), me) = (self, own_card());
+        let Self(mut plan, items) = self;
+        let me = own_card();
         let mut last: Option<(&Kind, [u8; 8])> = None;
         for item in &items {
             let known = last.filter(|(kind, _)| **kind == item.record.kind);
@@ -168,7 +169,8 @@ impl Plan {
         for pair in order.windows(2) {
             let [one, other] = [pair[0] as usize, pair[1] as usize];
             if items[one].record == items[other].record {
-                (items[one].is_open, items[other].is_open) = (true, true);
+                items[one].is_open = true;
+                items[other].is_open = true;
             }
         }
         marks.sort_unstable_by_key(|mark| u128::from_be_bytes(mark.tag));
@@ -216,7 +218,8 @@ impl Plan {
     }
 
     fn find_mark(&mut self, tx: &Tx<'_>, place: usize) -> StoreResult<()> {
-        let (own, mark) = (self.known(place), &mut self.marks[place]);
+        let own = self.known(place);
+        let mark = &mut self.marks[place];
         let item = &mut self.items[mark.item as usize];
         match identities::of(tx, mark.tag)?[..] {
             // Whether a record that this mark does not know is the item's, only its fields can

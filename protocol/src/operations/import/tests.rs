@@ -99,7 +99,8 @@ fn imports(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
 }
 
 fn agrees(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
-    let (items, source) = (file(cards), "import:contacts.vcf".to_owned());
+    let items = file(cards);
+    let source = "import:contacts.vcf".to_owned();
     takes(
         ours,
         ImportPage {

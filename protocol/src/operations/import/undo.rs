@@ -267,7 +267,8 @@ pub fn undo(
         kept,
         ..
     } = undoing;
-    let (held_back, held_back_more) = (held.held_back, held.held_back_more);
+    let held_back = held.held_back;
+    let held_back_more = held.held_back_more;
     let view = UndoneView {
         import: import.view(id),
         removed,

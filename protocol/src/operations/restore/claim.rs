@@ -270,10 +270,8 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
 pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     if relationship.may_be_told() {
         say(tx, relationship, Doubt::Contested)?;
-        (
-            relationship.doubts.paused_until,
-            relationship.doubts.rival_at,
-        ) = (None, None);
+        relationship.doubts.paused_until = None;
+        relationship.doubts.rival_at = None;
         let is_restored = relationship.state == PeerState::Restored;
         relationship.freeze(
             tx,

@@ -60,9 +60,7 @@ pub(super) fn is_left_to_the_owner(tx: &Tx<'_>, peer: &Relationship) -> StoreRes
 /// Whether the peer began its log because of ours. One that comes from a backup itself began it
 /// without knowing ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let (ours, first) = (
-        log::own(tx, peer)?.log,
-        log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?,
-    );
+    let ours = log::own(tx, peer)?.log;
+    let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
     Ok(first.is_some_and(|first| first.acknowledged.log == ours))
 }

@@ -78,12 +78,10 @@ pub(super) fn page(
         after.map(Key::from_stored).as_ref(),
         limit,
     )?;
-    let (next, mut rows) = (
-        listed
-            .get(limit - 1)
-            .map(|(key, _)| key.as_bytes().to_vec()),
-        Vec::new(),
-    );
+    let next = listed
+        .get(limit - 1)
+        .map(|(key, _)| key.as_bytes().to_vec());
+    let mut rows = Vec::new();
     for (key, _) in &listed {
         rows.extend(
             tx.packed::<RecordRow>(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?,
@@ -152,14 +150,16 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let theirs = bytes
         .map(|bytes| decode(bytes).ok_or(UNREADABLE))
         .transpose()?;
-    let (before, ours) = (about::whose(tx, &record)?, record::row_of(tx, &record)?);
+    let before = about::whose(tx, &record)?;
+    let ours = record::row_of(tx, &record)?;
     if ours.is_some() && !is_shared(&record, before) {
         return Err(Refusal::GiftTaken {
             record: id.to_owned(),
         }
         .into());
     }
-    let (mut written, mut removed) = (Vec::new(), Vec::new());
+    let mut written = Vec::new();
+    let mut removed = Vec::new();
     let (whose, fields) = theirs.unwrap_or((before, Vec::new()));
     let mut dropped = Vec::from_iter(
         ours.into_iter()

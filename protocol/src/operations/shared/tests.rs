@@ -78,7 +78,8 @@ fn system(answers_rights: bool) -> AddSystem {
 }
 
 fn key(system: Option<&str>) -> AddKey {
-    let (name, system) = ("site".to_owned(), system.map(str::to_owned));
+    let name = "site".to_owned();
+    let system = system.map(str::to_owned);
     AddKey {
         name,
         scopes: vec![Scope::Feed],
@@ -127,8 +128,9 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
     does(&mut first, set("note/1/text", "ours", "nobody"));
     does(&mut first, set("contact/me/name", "Shop", "nobody"));
     assert!(does(&mut first, Unpublished).0.is_empty());
-    let (mut company, mut first, mut second) =
-        (Company::default(), joined(first, 0), joined(home(), 1));
+    let mut company = Company::default();
+    let mut first = joined(first, 0);
+    let mut second = joined(home(), 1);
     company.meets(&mut first);
     company.spreads(&mut first, &mut second);
     assert_eq!(company.0.len(), LISTED_AT_ONCE + 4);

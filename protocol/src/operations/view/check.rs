@@ -101,7 +101,8 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
 
 /// Counts the records, and adds a gap if another count is stored.
 pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
-    let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
+    let kept = record::counts(tx)?;
+    let counted = record::recount(tx)?;
     if kept != counted {
         let records = format!("{}/{}", counted.records, kept.records);
         view.gaps

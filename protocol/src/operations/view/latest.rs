@@ -135,7 +135,8 @@ pub(super) fn latest(
         );
     }
     // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
-    let (mut heap, mut heads) = (BinaryHeap::new(), Vec::from_iter(logs.iter().map(|_| None)));
+    let mut heap = BinaryHeap::new();
+    let mut heads = Vec::from_iter(logs.iter().map(|_| None));
     let before = |place: usize, next: u64, head: &mut Option<WireBody>| -> StepResult<_> {
         let (relationship, log, ..) = logs[place];
         *head = log::kept(tx, relationship, log, next - 1)?;

@@ -77,7 +77,8 @@ impl<L: Stepwise> Task for Step<L> {
             L::FETCHED.iter().copied().chain([Table::Relationships]),
             ids.iter().copied(),
         )?;
-        let (mut peers, mut entries) = (Vec::new(), 0);
+        let mut peers = Vec::new();
+        let mut entries = 0;
         for id in ids {
             let Some(peer) = Relationship::find(tx, id)? else {
                 continue;
@@ -114,7 +115,8 @@ fn next_customers(
     tables: &[Table],
     after: Option<RelationshipId>,
 ) -> StoreResult<(BTreeSet<RelationshipId>, Option<RelationshipId>)> {
-    let (mut ids, mut last) = (BTreeSet::new(), None);
+    let mut ids = BTreeSet::new();
+    let mut last = None;
     for table in tables.iter().copied().map(Key::table) {
         let behind_all = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
         let rows = tx.scan_raw(&table, behind_all.as_ref(), LEADING_ROWS)?;
@@ -145,7 +147,8 @@ fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
     let logs = peers
         .iter()
         .flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));
-    let (logs, tables) = (Vec::from_iter(logs), [Table::Entries, Table::EntryKeys]);
+    let logs = Vec::from_iter(logs);
+    let tables = [Table::Entries, Table::EntryKeys];
     tx.prefetch(tables, logs.iter().copied())?;
     for table in tables {
         logs.iter().try_for_each(|log| {

@@ -51,7 +51,8 @@ impl Task for Export {
     type Output = Listing<ExportedRecord>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let (tx, kind) = (&*tx, self.kind.as_ref());
+        let tx = &*tx;
+        let kind = self.kind.as_ref();
         threads::export(tx, kind, &self.page, || {
             let mut listing = record::export(tx, kind, &self.page)?;
             listing

@@ -202,7 +202,8 @@ pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
 /// scanner may be able to use only one of them. If that gives only one, the next address is added.
 pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
     let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
-    let (mut chosen, mut others) = (Vec::new(), Vec::new());
+    let mut chosen = Vec::new();
+    let mut others = Vec::new();
     for address in addresses.iter().filter_map(|text| dial_address(text)) {
         let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
         if is_first { &mut chosen } else { &mut others }.push(address);

@@ -37,7 +37,8 @@ impl Pairings {
             return self.end(tx, id, why);
         };
         pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
-        (pairing.deadline, pairing.attempt) = (running + tries.patience(running), None);
+        pairing.deadline = running + tries.patience(running);
+        pairing.attempt = None;
         self.redials.push(Redial {
             pairing: id,
             former: pairing.link.take(),

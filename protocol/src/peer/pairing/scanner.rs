@@ -133,9 +133,10 @@ impl Pairings {
         // A different petname means that this is another node at the same address.
         pairing.connected_as = connected_at(tx, &addresses)?
             .filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
-        (pairing.wished_petname, pairing.named_boxes) = (petname, scanned.boxes(platform));
-        (pairing.markets, pairing.is_inviter_public) =
-            (scanned.markets(platform), any_is_open_to_all(&addresses));
+        pairing.wished_petname = petname;
+        pairing.named_boxes = scanned.boxes(platform);
+        pairing.markets = scanned.markets(platform);
+        pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = &scanned {
             // A code is not used up, so its company need not hear of this. One with a box has
             // private addresses, which many nodes share.
@@ -149,7 +150,8 @@ impl Pairings {
             pairing.code = Some(code.name());
             if platform == Platform::Computer {
                 let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
-                (pairing.tries, addresses) = (Some(Box::new(tries)), first);
+                pairing.tries = Some(Box::new(tries));
+                addresses = first;
             }
         }
         let text = Zeroizing::new(scanned.to_text());
@@ -177,7 +179,8 @@ impl Pairings {
             return Ok(None);
         };
         pairing.handshake = about_to_dial(tx, &text)?;
-        (pairing.link, pairing.deadline) = (None, tx.now.running + STEP_DEADLINE);
+        pairing.link = None;
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
         Ok(Some((link, read_invitation(&text)?)))
     }
 
@@ -188,7 +191,9 @@ impl Pairings {
         };
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
-            (pairing.fallback, pairing.tries, pairing.connected_as) = (None, None, None);
+            pairing.fallback = None;
+            pairing.tries = None;
+            pairing.connected_as = None;
         }
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials {
@@ -245,7 +250,8 @@ impl Pairings {
         let Some(link) = pairing.link else {
             return Ok(None);
         };
-        (pairing.deadline, pairing.fallback) = (tx.now.running + STEP_DEADLINE, None);
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        pairing.fallback = None;
         match (
             std::mem::replace(&mut pairing.handshake, Handshake::Idle),
             answer,

@@ -51,7 +51,8 @@ pub(super) struct Shelf {
 impl Shelf {
     /// Reads the invitations of an earlier run.
     pub(super) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
-        let (mut found, mut after) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut after = None;
         loop {
             let mut page =
                 tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;

@@ -55,7 +55,8 @@ impl Tries {
                 .cloned(),
         );
         alone.reverse();
-        let (first, until) = (places.concat(), running + TRYING);
+        let first = places.concat();
+        let until = running + TRYING;
         let again = (code.boxes().is_empty() || any_is_open_to_all(&first)).then(|| first.clone());
         (
             Self {

@@ -336,7 +336,8 @@ impl Task for Sets {
                 accepted(tx)?
             }
         };
-        let (accepted, mut defaults) = (accepted(tx)?, Vec::new());
+        let accepted = accepted(tx)?;
+        let mut defaults = Vec::new();
         for scope in [ALL]
             .into_iter()
             .chain(CLASSES)

@@ -201,7 +201,8 @@ fn followers_among(
     selector: &Selector,
     peer: RelationshipId,
 ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
-    let (tag, mut found) = (tx.selector_tag(selector), Vec::new());
+    let tag = tx.selector_tag(selector);
+    let mut found = Vec::new();
     for key in tx.keys(&Key::grants_of(peer))? {
         let grant = GrantId::from_bytes(key.last_id());
         // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to

@@ -288,7 +288,8 @@ impl Task for Decide {
     type Output = (Decision, Vec<GrantId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let (giver, kind) = (Relationship::named(tx, &self.peer)?, self.kind);
+        let giver = Relationship::named(tx, &self.peer)?;
+        let kind = self.kind;
         if self.accepts && kind.is_reserved() {
             return Err(Refusal::ReservedKind {
                 kind: kind.to_string(),

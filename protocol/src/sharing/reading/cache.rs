@@ -267,7 +267,9 @@ impl ReadCache {
         };
         let content =
             content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
-        let (slot, place, grant) = (at.slot, at.place, held.grant.id);
+        let slot = at.slot;
+        let place = at.place;
+        let grant = held.grant.id;
         if let Some(keys) = fresh {
             peer.keep(selector_text, slot, place, keys);
         }
@@ -354,7 +356,8 @@ impl ReadCache {
             let Some(their) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
                 return Ok(false);
             };
-            (peer.head, peer.stale.head) = (their.head, false);
+            peer.head = their.head;
+            peer.stale.head = false;
         }
         if peer.stale.grants.is_empty() {
             return Ok(true);

@@ -59,7 +59,9 @@ impl Question<'_> {
         tx: &Tx<'_>,
         candidates: impl Iterator<Item = Candidate<'a>> + Clone,
     ) -> StepResult<Choice> {
-        let (mut purpose, mut best, mut live) = (None, None, None);
+        let mut purpose = None;
+        let mut best = None;
+        let mut live = None;
         for (position, candidate) in candidates.clone().enumerate() {
             if !self.counts(&candidate) || self.barred(&candidate).is_some() {
                 continue;
@@ -74,11 +76,9 @@ impl Question<'_> {
                 .replace(&grant.purpose)
                 .is_some_and(|other| *other != grant.purpose)
             {
-                let (peer, path, purposes) = (
-                    self.peer.to_owned(),
-                    self.path.to_string(),
-                    self.purposes(candidates),
-                );
+                let peer = self.peer.to_owned();
+                let path = self.path.to_string();
+                let purposes = self.purposes(candidates);
                 return Err(Refusal::SeveralPurposes {
                     peer,
                     path,
@@ -135,7 +135,8 @@ impl Question<'_> {
     }
 
     fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
-        let (peer, path) = (self.peer.to_owned(), self.path.to_string());
+        let peer = self.peer.to_owned();
+        let path = self.path.to_string();
         let counting = candidates
             .clone()
             .filter(|candidate| self.counts(candidate));

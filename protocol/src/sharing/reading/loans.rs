@@ -202,13 +202,15 @@ pub(crate) fn fill(
     loan: &mut LoanView,
     budget: &mut Budget,
 ) -> StoreResult<Vec<u16>> {
-    let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
+    let mut records = BTreeMap::<RecordPath, Vec<_>>::new();
+    let mut places = Vec::new();
     let scoped = grant.scoped();
     for place in current
         .into_iter()
         .filter(|_| grant.mode != Mode::Reference)
     {
-        let (selector, mut after) = (grant.selector(place), None);
+        let selector = grant.selector(place);
+        let mut after = None;
         while !budget.is_cut {
             let cells = match selector {
                 Selector::Field(_) => {

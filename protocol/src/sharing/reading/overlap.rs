@@ -84,7 +84,8 @@ pub(crate) fn require_whole(
 }
 
 fn whole_of(selector: &Selector) -> Whole<'_> {
-    let (kind, field) = (selector.kind().as_str(), selector.field().as_str());
+    let kind = selector.kind().as_str();
+    let field = selector.field().as_str();
     let is_address = is_of_address(kind, field);
     let record = if let Selector::Field(path) = selector {
         Some(&path.record.id)
@@ -113,10 +114,8 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
                 .push(place);
         }
         for (whole, parts) in wholes {
-            let (key, rank) = (
-                (loan.purpose.as_str(), whole),
-                (loan.order, loan.not_before),
-            );
+            let key = (loan.purpose.as_str(), whole);
+            let rank = (loan.order, loan.not_before);
             if loan.mode != Mode::Follow {
                 let known = once.entry(key).or_default();
                 *known = (rank, index, parts).max(std::mem::take(known));

@@ -151,10 +151,8 @@ pub(crate) fn agreement_for(
         .map(|ask| Ask::find(tx, peer.id, ask))
         .transpose()?
         .flatten();
-    let (choice, peer) = (
-        choose(tx, peer, purpose, ask.as_ref(), named)?,
-        peer.petname.clone(),
-    );
+    let choice = choose(tx, peer, purpose, ask.as_ref(), named)?;
+    let peer = peer.petname.clone();
     Err(StepError::Refused(match choice.standing {
         Standing::BuiltIn => return Ok(agreement::built_in()),
         Standing::Proposed(one) => match (one.agreement, one.body.state()) {

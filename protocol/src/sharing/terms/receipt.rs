@@ -179,10 +179,8 @@ impl Task for Issue {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Receipt> {
         let loan = Grant::named(tx, &self.0)?;
-        let (peer, we_lend) = (
-            Relationship::load(tx, loan.relationship)?,
-            loan.direction == Direction::Given,
-        );
+        let peer = Relationship::load(tx, loan.relationship)?;
+        let we_lend = loan.direction == Direction::Given;
         let agreed =
             Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
         if agreed.is_none() && !agreement::is_built_in(&loan.agreement) {

@@ -118,7 +118,8 @@ impl Reply {
 
     fn answer_proposal(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let mut proposal = Proposal::named(tx, &self.id)?;
-        let (id, verb) = (proposal.shown.to_string(), VERB.to_owned());
+        let id = proposal.shown.to_string();
+        let verb = VERB.to_owned();
         if proposal.body.next_verbs().is_empty() || proposal.has_lapsed(tx.wall()) {
             return Err(Refusal::TermsAnswered { id }.into());
         }

@@ -66,7 +66,8 @@ impl Tx<'_> {
         let tag = tag_of(key);
         let (at, pack) = self.pack_to_change(&moved(key, T::PACKS, tag))?;
         pack.members.retain(|member| member.tag != tag);
-        let (first, last) = (pack.first, tag_of(&at));
+        let first = pack.first;
+        let last = tag_of(&at);
         if pack.members.is_empty() && last != bucket_end(last) {
             self.pack_to_change(&moved(&at, T::PACKS, last + 1))?
                 .1
@@ -125,10 +126,8 @@ impl Tx<'_> {
     /// Cuts, seals and writes the packs that the step changed.
     pub(super) fn seal_packs(&mut self) {
         for (at, pack) in std::mem::take(&mut self.packs.changed) {
-            let (table, last) = (
-                Table::of(at.as_bytes()).expect("a pack has a table"),
-                tag_of(&at),
-            );
+            let table = Table::of(at.as_bytes()).expect("a pack has a table");
+            let last = tag_of(&at);
             if pack.members.is_empty()
                 && (pack.first, last) == (bucket_start(last), bucket_end(last))
             {
@@ -157,7 +156,8 @@ impl Tx<'_> {
     /// The pack that covers the tag of `wanted`, with its key. A group without packs is covered by
     /// an empty one.
     fn pack_around(&self, wanted: &Key) -> StoreResult<(Key, Rc<Pack>)> {
-        let (group, tag) = (group_of(wanted), tag_of(wanted));
+        let group = group_of(wanted);
+        let tag = tag_of(wanted);
         let among = |open: &ByKey| {
             let next = open.range(wanted..).next();
             let around = next.filter(|(at, pack)| group_of(at) == group && pack.first <= tag);

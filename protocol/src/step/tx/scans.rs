@@ -122,10 +122,8 @@ pub(crate) fn prefixes<Id: Into<[u8; 16]>>(
     tables: impl IntoIterator<Item = impl Into<Key>>,
     ids: impl IntoIterator<Item = Id>,
 ) -> Vec<Vec<u8>> {
-    let (ids, mut prefixes) = (
-        Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)),
-        Vec::new(),
-    );
+    let ids = Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into));
+    let mut prefixes = Vec::new();
     for table in tables.into_iter().map(Into::<Key>::into) {
         prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));
     }

@@ -95,7 +95,9 @@ fn an_ask_asks_for_something_once_and_says_why_in_a_text_of_some_length() {
                reason: usize,
                benefit: usize,
                purpose: Purpose| {
-        let (ask, reason, benefit) = (AskId::from_bytes([2; 16]), text(reason), text(benefit));
+        let ask = AskId::from_bytes([2; 16]);
+        let reason = text(reason);
+        let benefit = text(benefit);
         Body::Asked(Asked {
             ask,
             required,
@@ -257,7 +259,8 @@ fn a_change_of_keys_brings_keys_and_ciphertexts_of_their_one_length() {
     };
     let route = RouteId::from_bytes([3; 16]);
     let steps = |public: usize, ciphertext: usize| {
-        let (public, ciphertext) = (vec![1; public], vec![2; ciphertext]);
+        let public = vec![1; public];
+        let ciphertext = vec![2; ciphertext];
         [
             rekey(RekeyStep::Start {
                 public: public.clone(),

@@ -43,7 +43,8 @@ impl Actors<'_> {
         let Some(after) = self.rng.pick(&others).cloned() else {
             return;
         };
-        let (first, second) = (self.text(), self.text());
+        let first = self.text();
+        let second = self.text();
         let wall = self.world.wall(owner);
         self.say(|world| {
             format!(
@@ -67,10 +68,8 @@ impl Actors<'_> {
         );
         let [wrote_first, wrote_second] =
             &[wrote_first, wrote_second].map(Done::of::<command::Set>);
-        let (took_back, read) = (
-            took_back.of::<command::RevokePeer>(),
-            read.of::<command::Get>(),
-        );
+        let took_back = took_back.of::<command::RevokePeer>();
+        let read = read.of::<command::Get>();
         self.took_back(owner, &took_back);
         for (path, text, wrote) in [
             (&before, &first, wrote_first),
@@ -154,15 +153,13 @@ impl Actors<'_> {
             mode: Mode::Follow,
             terms: None,
         };
-        let (lend, remove) = (
-            command::Grant {
-                lending,
-                lease: None,
-            },
-            command::Remove {
-                path: Path::Field(path.clone()),
-            },
-        );
+        let lend = command::Grant {
+            lending,
+            lease: None,
+        };
+        let remove = command::Remove {
+            path: Path::Field(path.clone()),
+        };
         let [lent, removed] = self.commands(owner, [lend.erase(), remove.erase()]);
         let removed = removed.of::<command::Remove>();
         self.gave(owner, &lent.of::<command::Grant>());

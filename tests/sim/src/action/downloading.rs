@@ -14,8 +14,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(grant) = actors.rng.pick(&held) else {
         return;
     };
-    let (id, purpose) = (DownloadId::random(&mut *actors.rng), grant.purpose.clone());
-    let (people, purposes) = (vec![grant.relationship], Some(vec![purpose.clone()]));
+    let id = DownloadId::random(&mut *actors.rng);
+    let purpose = grant.purpose.clone();
+    let people = vec![grant.relationship];
+    let purposes = Some(vec![purpose.clone()]);
     let tasks = [
         BeginDownload {
             id,

@@ -54,7 +54,8 @@ impl Actors<'_> {
             .ok()
             .and_then(Moment::from_micros)
             .expect("a life has few numbers");
-        let (year, month) = (2_000 + number / 336, 1 + number / 28 % 12);
+        let year = 2_000 + number / 336;
+        let month = 1 + number / 28 % 12;
         let day = Date::parse(&format!("{year}-{month:02}-{:02}", 1 + number % 28))
             .expect("a day of its own");
         let values = [
@@ -80,7 +81,8 @@ impl Actors<'_> {
                 ]),
             ),
         ];
-        let (mut items, mut wrote) = (Vec::new(), Vec::new());
+        let mut items = Vec::new();
+        let mut wrote = Vec::new();
         let mut write = |field: &str, text: String, explicit: Option<Type>, input: Input| {
             let path: FieldPath = format!("preference/me/{field}")
                 .parse()
@@ -139,7 +141,8 @@ impl Actors<'_> {
 
     /// A value that is sealed in pieces, and too long for a first message between two nodes.
     fn write_much(&mut self, node: NodeId) {
-        let (number, path) = (self.number(), "contact/me/street");
+        let number = self.number();
+        let path = "contact/me/street";
         let long = usize::try_from(self.rng.between(66_000, 250_000)).expect("a value has an end");
         let text = format!("text {number} {}", "x".repeat(long));
         let wall = self.world.wall(node);
@@ -290,7 +293,8 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else {
             return;
         };
-        let (required, optional) = (self.selectors(false), self.selectors(true));
+        let required = self.selectors(false);
+        let optional = self.selectors(true);
         let mode = *self
             .rng
             .pick(&[Mode::Follow, Mode::Once, Mode::Reference])
@@ -308,10 +312,8 @@ impl Actors<'_> {
             mode,
             terms: None,
         };
-        let (reason, benefit) = (
-            Some("to deliver".to_owned()),
-            Some("it comes sooner".to_owned()),
-        );
+        let reason = Some("to deliver".to_owned());
+        let benefit = Some("it comes sooner".to_owned());
         self.command(
             vendor,
             command::Ask {

@@ -103,8 +103,10 @@ impl Actors<'_> {
         let Some((_, first)) = taken.first().filter(|_| as_it_was(owner)) else {
             return;
         };
-        let (peer, tag) = (first.peer, first.tag);
-        let (name, reader) = (self.world.name(owner), self.world.name(peer));
+        let peer = first.peer;
+        let tag = first.tag;
+        let name = self.world.name(owner);
+        let reader = self.world.name(peer);
 
         let between = self
             .model

@@ -38,10 +38,8 @@ fn output<C: Command>(actors: &mut Actors<'_>, node: NodeId, command: C) -> Opti
 }
 
 fn sell(actors: &mut Actors<'_>, shop: NodeId) -> Option<AnyCommand> {
-    let (name, asked) = (
-        *actors.rng.pick(&["Flat", "Night"])?,
-        *actors.rng.pick(&FIELDS)?,
-    );
+    let name = *actors.rng.pick(&["Flat", "Night"])?;
+    let asked = *actors.rng.pick(&FIELDS)?;
     let valid = actors.pace * Duration::from_secs(actors.rng.between(3_000, 60_000));
     let offer = trade::offer(name, &[asked], actors.world.wall(shop).after(valid));
     let wishes = output(actors, shop, offers::PeerWishes(all()))?.items;
@@ -70,10 +68,8 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
             output(actors, person, trade::wish(terms))?.id
         }
     };
-    let (found, (_, peer)) = (
-        output(actors, person, wishes::Offers(wish.long()))?,
-        actors.peer(person)?,
-    );
+    let found = output(actors, person, wishes::Offers(wish.long()))?;
+    let (_, peer) = actors.peer(person)?;
     Some(match (actors.rng.pick(&found), actors.rng.below(10)) {
         (Some(offer), 0..5) => {
             actors

@@ -278,7 +278,8 @@ fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
     let tag = |parts: &[&str]| hmac16(vault.index_key(), &[parts.join("\0").as_bytes()]);
     let half = |tag: [u8; 16]| *tag.first_chunk::<8>().expect("sixteen bytes hold eight");
     let record = tag(&["record", kind, id]);
-    let (kind, field) = (half(tag(&["kind", kind])), half(tag(&["field", field])));
+    let kind = half(tag(&["kind", kind]));
+    let field = half(tag(&["field", field]));
     let mut keys = vec![Key::record(kind, record), Key::tombstone(record)];
     // A pack that is gone ended with its bucket, or with a record that has left a tombstone.
     let tombstones = loot

@@ -131,13 +131,15 @@ impl Entries {
             }
         }
         for (log, next, window) in starts {
-            let (mut chain, mut sequence) = (ChainValue::from_bytes(window), next);
+            let mut chain = ChainValue::from_bytes(window);
+            let mut sequence = next;
             loop {
                 let (after, body_key, payload_key) = chain.step(log.as_bytes(), sequence);
                 if !self.open_one(log, sequence, &body_key, &payload_key, spoils) {
                     break;
                 }
-                (chain, sequence) = (after, sequence + 1);
+                chain = after;
+                sequence = sequence + 1;
             }
         }
     }
@@ -228,7 +230,8 @@ impl Entries {
                     return;
                 };
                 self.keys.insert(payload.key);
-                let (selector, record) = (served.selector, served.record);
+                let selector = served.selector;
+                let record = served.record;
                 let cell = CellRef {
                     selector,
                     record,

@@ -89,8 +89,10 @@ pub(super) fn listen(
         return;
     }
     let sides = sides(relationships);
-    let (mut hellos, mut requests, mut welcomes, mut answers) =
-        (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut hellos = Vec::new();
+    let mut requests = Vec::new();
+    let mut welcomes = Vec::new();
+    let mut answers = Vec::new();
     for frame in &loot.frames {
         match SessionRequest::decode(frame) {
             Ok(SessionRequest::Hello {

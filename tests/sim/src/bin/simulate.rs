@@ -46,7 +46,11 @@ fn main() -> ExitCode {
 
 fn wanted() -> Option<Wanted> {
     let mut arguments = std::env::args().skip(1);
-    let (mut seed, mut seeds, mut from, mut trace, mut has_markets) = (None, None, 0, false, false);
+    let mut seed = None;
+    let mut seeds = None;
+    let mut from = 0;
+    let mut trace = false;
+    let mut has_markets = false;
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--seed" => seed = Some(arguments.next()?.parse().ok()?),

@@ -40,12 +40,14 @@ impl Life {
         {
             return;
         }
-        let (name, peer) = (self.world.name(one), self.world.name(other));
+        let name = self.world.name(one);
+        let peer = self.world.name(other);
         assert_eq!(
             here.own, there.theirs,
             "{peer} has another log of {name} than it wrote"
         );
-        let (shown, theirs) = (&here.shown, &there.shown);
+        let shown = &here.shown;
+        let theirs = &there.shown;
         assert_eq!(
             (shown.queued, shown.due),
             (0, 0),
@@ -148,7 +150,8 @@ impl Life {
     /// Checks that a grant has ended on both sides or neither, whatever the clocks did, and on both
     /// if its time is over. The holder of an ended grant must have deleted it and confirmed that.
     fn check_end(&self, (owner, given): (NodeId, &Grant), (peer, held): (NodeId, &Grant)) {
-        let (name, reader) = (self.world.name(owner), self.world.name(peer));
+        let name = self.world.name(owner);
+        let reader = self.world.name(peer);
         let ended = [given, held].map(|grant| grant.ended.is_some());
         assert_eq!(
             ended[0], ended[1],

@@ -196,7 +196,8 @@ pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
                 .map(|_| u8::try_from(rng.below(256)).expect("a byte"))
                 .collect()
         };
-        let (noise, profile) = (junk(rng, 1_500), junk(rng, 300));
+        let noise = junk(rng, 1_500);
+        let profile = junk(rng, 300);
         let attempt = [u8::try_from(rng.below(256)).expect("a byte"); 16];
         let request = match rng.below(7) {
             0 => PairRequest::First { noise }.encode(),

@@ -257,11 +257,9 @@ impl World {
             panic!("a node posts only kept messages")
         };
         self.trace.note(self.now_us, &[&posted.bytes]);
-        let (place, index, temper) = (
-            posted.to.clone(),
-            self.markets.posted.len(),
-            self.markets.temper,
-        );
+        let place = posted.to.clone();
+        let index = self.markets.posted.len();
+        let temper = self.markets.temper;
         let is_large = posted.bytes.len() > KEPT_SMALL_BYTES;
         self.markets.posted.push(posted);
         if self.befalls(temper.forgets, "market forgot") {

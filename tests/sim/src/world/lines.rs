@@ -263,7 +263,8 @@ impl World {
 
     /// Cuts the line between two nodes; their link is found to be dead some time later.
     pub fn cut(&mut self, one: NodeId, other: NodeId) {
-        let (ours, theirs) = (&self.nodes[one.0].name, &self.nodes[other.0].name);
+        let ours = &self.nodes[one.0].name;
+        let theirs = &self.nodes[other.0].name;
         self.trace.say(self.now_us, || {
             format!("the line between {ours} and {theirs} is cut")
         });
@@ -283,7 +284,8 @@ impl World {
     /// From here on two nodes never meet, and whichever starts stops the other. The second is
     /// stopped now.
     pub fn keep_apart(&mut self, one: NodeId, other: NodeId) {
-        (self.network.apart, self.takes_shifts) = (Some([one, other]), true);
+        self.network.apart = Some([one, other]);
+        self.takes_shifts = true;
         self.stop(other);
     }
 

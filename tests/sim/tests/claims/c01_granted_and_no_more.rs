@@ -174,7 +174,8 @@ fn live(seed: u64) -> Life {
 
 fn check(life: &Life, search: Search) -> (usize, u64) {
     let seed = life.world.seed;
-    let (mut opened, mut tries) = (0, 0);
+    let mut opened = 0;
+    let mut tries = 0;
     let spoils: Vec<_> = life
         .vendors
         .iter()
@@ -221,7 +222,8 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
 
 #[test]
 fn a_vendors_whole_state_opens_exactly_what_was_lent() {
-    let (mut opened, mut tries) = (0, 0);
+    let mut opened = 0;
+    let mut tries = 0;
     for seed in 1_000..1_040 {
         let (some, tried) = check(&live(seed), Search::Keys);
         opened += some;
@@ -235,7 +237,8 @@ fn a_vendors_whole_state_opens_exactly_what_was_lent() {
 
 #[test]
 fn not_even_with_each_32_bytes_that_it_ever_had_as_a_key() {
-    let (mut opened, mut tries) = (0, 0);
+    let mut opened = 0;
+    let mut tries = 0;
     for seed in 2_000..2_002 {
         let (some, tried) = check(&live(seed), Search::Everything);
         opened += some;
@@ -269,7 +272,8 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     world.stop(shop);
     let now_us = world.now_us;
     let node = &mut world.nodes[shop.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
     let read = Body::Read(Read {

@@ -66,7 +66,8 @@ fn of_all_places_a_cell_opens_in_its_own() {
 fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, reference: CellRef) {
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
     let payload = CellsPayload {
@@ -133,7 +134,8 @@ fn a_holder_refuses_a_cell_that_was_moved_and_shows_what_it_had() {
     ];
     for (what, reference) in moves {
         let mut world = World::seeded(3_100);
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         world.expose(shop);
         world.pair(alice, shop);
         for (path, text) in [("city", "Paris"), ("street", "3 rue des Lilas")] {

@@ -131,7 +131,8 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
 fn what_was_lent_and_not_yet_delivered_when_it_was_taken_back_never_arrives() {
     for mode in [Mode::Follow, Mode::Once] {
         let mut world = World::seeded(4_100);
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         world.expose(shop);
         world.pair(alice, shop);
         world.set(alice, "contact/me/city", "CANARY-undelivered!");
@@ -213,7 +214,8 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
     let mut values = Values {
         written: Vec::new(),
     };
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(shop);
     world.pair(alice, shop);
     write_all(&mut world, &mut values, alice, "before");
@@ -277,7 +279,8 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
 fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
     let next_keys = |by_rekey: bool, other_rng: bool| {
         let mut world = World::seeded(4_400);
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         world.expose(shop);
         world.pair(alice, shop);
         world.set(alice, "contact/me/name", "Alice");
@@ -304,11 +307,9 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
         fresh
     };
     for by_rekey in [false, true] {
-        let (one, same, other) = (
-            next_keys(by_rekey, false),
-            next_keys(by_rekey, false),
-            next_keys(by_rekey, true),
-        );
+        let one = next_keys(by_rekey, false);
+        let same = next_keys(by_rekey, false);
+        let other = next_keys(by_rekey, true);
         assert_eq!(one, same, "the same seed draws the same");
         assert!(
             one.is_disjoint(&other),

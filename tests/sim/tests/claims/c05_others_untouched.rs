@@ -18,7 +18,9 @@ type Rows = BTreeMap<Vec<u8>, Vec<u8>>;
 fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8; 16]> {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let vault = node.vault();
+    let now = node.now(now_us);
+    let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let mut names = BTreeSet::new();
     for other in Relationship::all(&tx)

@@ -101,7 +101,8 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
 
 #[test]
 fn whenever_the_owner_crashes_what_it_answered_holds() {
-    let (mut crashes, mut acknowledged) = (0, 0);
+    let mut crashes = 0;
+    let mut acknowledged = 0;
     for boundary in 0.. {
         match revoke_and_crash(true, boundary) {
             None => break,

@@ -26,7 +26,8 @@ use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
 fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, Timestamp)>) {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
@@ -44,7 +45,8 @@ fn take_in<T>(
 ) -> (Result<T, StepError>, usize) {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let mut tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
@@ -65,7 +67,8 @@ struct Overheard {
 /// A run with a revoked grant, and all that the owner sent the vendor in it.
 fn overheard(seed: u64) -> Overheard {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.expose(shop);
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
@@ -82,7 +85,8 @@ fn overheard(seed: u64) -> Overheard {
     world.revoke(alice, &grant);
     world.settle();
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Keys);
-    let (mut heads, mut entries) = (Vec::new(), Vec::new());
+    let mut heads = Vec::new();
+    let mut entries = Vec::new();
     for Sync {
         heads: told,
         entries: brought,
@@ -124,7 +128,8 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             world.start(shop);
         }
         let (next, known) = their_log(&mut world, shop, "alice");
-        let (mut lower, mut old) = (0, 0);
+        let mut lower = 0;
+        let mut old = 0;
         for head in &heads {
             let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| {
                 log::receive_head(tx, alice, head)
@@ -182,7 +187,8 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
     let entry = entries.last().expect("there are entries");
     for place in 0..entry.header.len() + entry.signature.len() + entry.body.len() {
         let mut forged = entry.clone();
-        let (header, signature) = (forged.header.len(), forged.signature.len());
+        let header = forged.header.len();
+        let signature = forged.signature.len();
         match place {
             place if place < header => forged.header[place] ^= 1,
             place if place < header + signature => forged.signature[place - header] ^= 1,
@@ -228,10 +234,8 @@ fn frames_replayed_on_every_line_change_nothing() {
         for frame in &frames {
             // The frame is replayed over a stranger's link, and over the session's own.
             world.inject(frame.to, frame.channel, frame.bytes.clone());
-            let (one, other) = (
-                world.nodes[alice.0].process(),
-                world.nodes[shop.0].process(),
-            );
+            let one = world.nodes[alice.0].process();
+            let other = world.nodes[shop.0].process();
             if let Some(link) = world.network.between(one, other) {
                 world.inject_over(frame.to, link, frame.channel, frame.bytes.clone());
             }
@@ -365,7 +369,8 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
                 .expect("signed by the owner");
             Header::from_bytes(header).expect("a header")
         };
-        let (first, second) = (read(first), read(second));
+        let first = read(first);
+        let second = read(second);
         assert_eq!(first.log, second.log);
         assert_ne!(first.hash(), second.hash());
         assert!(first.sequence == second.sequence || second.previous != first.hash());
@@ -377,7 +382,8 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
 fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<u8>>) {
     let node = &mut world.nodes[node.0];
     let vault: Vault = node.vault();
-    let (now, mut rng) = (node.now(world.now_us), node.rng.clone());
+    let now = node.now(world.now_us);
+    let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
     let rows = tx

@@ -16,7 +16,9 @@ use allod_sim::{World, network::NodeId, rng::TestRng};
 fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
     let now_us = world.now_us;
     let node = &mut world.nodes[node.0];
-    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let vault = node.vault();
+    let now = node.now(now_us);
+    let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     Relationship::named(&tx, peer).unwrap()
 }
@@ -25,17 +27,16 @@ fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
 fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
     let mut world = World::seeded(9_000);
     let (alice, shop) = world.paired("alice", "shop");
-    let (ours, theirs) = (
-        known(&mut world, alice, "shop"),
-        known(&mut world, shop, "alice"),
-    );
+    let ours = known(&mut world, alice, "shop");
+    let theirs = known(&mut world, shop, "alice");
     assert_eq!(ours.tag, theirs.tag);
     assert_eq!(ours.side.role(), theirs.side.role().other());
     for (one, other) in [(&ours, &theirs), (&theirs, &ours)] {
         assert_eq!(one.their_key(), other.my_key());
         assert_eq!(one.their_static, other.agreement().public());
         assert_eq!((one.my_log, one.their_log), (other.their_log, other.my_log));
-        let (mine, their) = (one.speaking(), other.speaking());
+        let mine = one.speaking();
+        let their = other.speaking();
         assert_eq!(
             (mine.my_route, mine.their_route),
             (their.their_route, their.my_route)

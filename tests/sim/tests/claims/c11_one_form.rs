@@ -115,7 +115,8 @@ fn decoders() -> Vec<Decoder> {
 /// Everything that one run puts on the wire and in rows, decrypted.
 fn samples() -> Vec<Vec<u8>> {
     let mut world = World::seeded(11_000);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     for node in [alice, shop] {
         world.expose(node);
     }
@@ -240,7 +241,8 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
     let pick = |rng: &mut TestRng, length: usize| {
         usize::try_from(rng.below(u64::try_from(length.max(1)).unwrap())).unwrap()
     };
-    let (mut cases, mut still) = (0u64, vec![0; decoders.len()]);
+    let mut cases = 0u64;
+    let mut still = vec![0; decoders.len()];
     for round in 0..12_000 {
         let mut bytes = samples[pick(&mut rng, samples.len())].clone();
         match round % 6 {

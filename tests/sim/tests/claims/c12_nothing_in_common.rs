@@ -47,12 +47,14 @@ fn without_times(bytes: &[u8]) -> Vec<u8> {
 fn says_something(mut window: &[u8]) -> bool {
     // This runs for each byte of the loot, so it uses no set and no iterator, which are slow unless
     // optimised.
-    let (mut seen, mut different) = ([false; 256], 0);
+    let mut seen = [false; 256];
+    let mut different = 0;
     while let [byte, rest @ ..] = window
         && different <= 4
     {
         if !seen[*byte as usize] {
-            (seen[*byte as usize], different) = (true, different + 1);
+            seen[*byte as usize] = true;
+            different = different + 1;
         }
         window = rest;
     }
@@ -93,7 +95,8 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     for frame in frames {
         windows(&frame.bytes, &mut pool);
     }
-    let (tags, mut hints) = (tags(world, vendor), 0);
+    let tags = tags(world, vendor);
+    let mut hints = 0;
     for (_, hint) in world
         .published
         .iter()
@@ -112,17 +115,17 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
 /// What a vendor's row says of ana.
 fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) -> T {
     let node = &world.nodes[vendor.0];
-    let (vault, now, mut rng) = (node.vault(), node.now(world.now_us), node.rng.clone());
+    let vault = node.vault();
+    let now = node.now(world.now_us);
+    let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     say(&Relationship::named(&tx, "ana").expect("they are paired"))
 }
 
 /// The tags by which this vendor knows hints of ana, and ana its own.
 fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
-    let (now, key) = (
-        hint::hour(world.wall(vendor)),
-        of_ana(world, vendor, Relationship::hint_key),
-    );
+    let now = hint::hour(world.wall(vendor));
+    let key = of_ana(world, vendor, Relationship::hint_key);
     let all = [false, true]
         .into_iter()
         .flat_map(|inviter| (now - 1..=now + 1).map(move |hour| (inviter, hour)));
@@ -306,7 +309,8 @@ fn nothing_links(her_role: Role) {
 #[test]
 fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
     const PERSONS: usize = 24;
-    let (mut alike, mut seen) = (0, HashSet::new());
+    let mut alike = 0;
+    let mut seen = HashSet::new();
     for seed in (12_200..).take(PERSONS) {
         let mut world = World::seeded(seed);
         let person = world.node("ana", NodeKind::Person, Reach::Nobody);

@@ -41,8 +41,11 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     let (alice, shop) = world.paired("alice", "shop");
     world.stop(shop);
     world.run_for(Duration::from_secs(400));
-    let (now_us, node) = (world.now_us, &mut world.nodes[alice.0]);
-    let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
+    let now_us = world.now_us;
+    let node = &mut world.nodes[alice.0];
+    let vault = node.vault();
+    let now = node.now(now_us);
+    let mut rng = node.rng.clone();
     let relationship =
         Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
     // Alice invited, the shop hints: not from the inviter.

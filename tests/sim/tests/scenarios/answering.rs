@@ -582,10 +582,8 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
         request: RequestId::from_bytes([1; 16]),
         ..show(&mut world, alice, request).request.body
     };
-    let (mut evil, before) = (
-        Evil::takes_over(&mut world, alice, shop),
-        world.rows(shop, Table::Entries),
-    );
+    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    let before = world.rows(shop, Table::Entries);
     for _ in 0..5 {
         evil.tells(
             &mut world,

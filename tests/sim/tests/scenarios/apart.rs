@@ -25,10 +25,8 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// Ana and Bo, who paired through a market and now take turns. Ana runs, and lives in Paris.
 fn apart(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one"]);
+    let bo = world.person_at_home("bo", &[]);
     world.pair(ana, bo);
     world.set(ana, CITY, "Paris");
     world.keep_apart(ana, bo);
@@ -180,10 +178,8 @@ fn a_post_that_is_replayed_moved_reflected_or_changed_changes_nothing() {
     for node in [bo, ana] {
         turns(&mut world, &[node]);
         world.run_for(2 * HOUR);
-        let (rows, posted) = (
-            world.nodes[node.0].disk.rows().clone(),
-            world.markets.posted.len(),
-        );
+        let rows = world.nodes[node.0].disk.rows().clone();
+        let posted = world.markets.posted.len();
         replay_all(&mut world, node);
         assert!(*world.nodes[node.0].disk.rows() == rows && world.markets.posted.len() == posted);
     }
@@ -305,10 +301,8 @@ fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
 #[test]
 fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
     let mut base = World::seeded(9);
-    let (ana, bo) = (
-        base.person_at_home("ana", &["one"]),
-        base.person_at_home("bo", &[]),
-    );
+    let ana = base.person_at_home("ana", &["one"]);
+    let bo = base.person_at_home("bo", &[]);
     base.pair(ana, bo);
     let grants = [(ana, bo), (bo, ana)].map(|(owner, holder)| {
         base.set(owner, CITY, "Paris");
@@ -428,16 +422,15 @@ fn a_holder_whose_home_was_rolled_back_still_gets_the_revocation_and_both_fall_s
 #[test]
 fn a_change_is_posted_while_a_dead_connection_still_seems_open() {
     let mut world = World::seeded(13);
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one"]);
+    let bo = world.person_at_home("bo", &[]);
     world.pair(ana, bo);
     world.set(ana, CITY, "Paris");
     let grant = world.grant(ana, bo, [CITY]);
     world.run_for(MINUTE);
     assert!(world.markets.posted.is_empty(), "a session needs no posts");
-    (world.network.apart, world.takes_shifts) = (Some([ana, bo]), true);
+    world.network.apart = Some([ana, bo]);
+    world.takes_shifts = true;
     world.revoke(ana, &grant);
     world.run_for(Duration::from_secs(5));
     world.stop(bo);
@@ -455,17 +448,17 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
         .theirs
         .kinds
         .retain(|spoken| spoken.kind != Kept::KIND);
-    let (node, now) = (&world.nodes[ana.0], world.nodes[ana.0].now(world.now_us));
-    let (vault, mut rng) = (node.vault(), node.rng.clone());
+    let node = &world.nodes[ana.0];
+    let now = world.nodes[ana.0].now(world.now_us);
+    let vault = node.vault();
+    let mut rng = node.rng.clone();
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut rng, now);
     tx.put(&Key::vocabulary(id), &older);
     let (writes, _) = tx.finish();
     world.nodes[ana.0].disk.commit(&writes).unwrap();
     turns(&mut world, &[ana]);
-    let (command, posted) = (
-        world.grant_command(ana, bo, &[CITY], &Terms::default()),
-        world.markets.posted.len(),
-    );
+    let command = world.grant_command(ana, bo, &[CITY], &Terms::default());
+    let posted = world.markets.posted.len();
     assert_eq!(state_of(&mut world, ana, command), Delivery::Queued);
     assert_eq!(world.markets.posted.len(), posted);
 }

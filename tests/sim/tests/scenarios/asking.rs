@@ -160,10 +160,8 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
     world.settle();
     // The grant stands on both sides, whatever became of the ask.
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    let (given, held) = (
-        world.grants(alice, Direction::Given),
-        world.grants(shop, Direction::Held),
-    );
+    let given = world.grants(alice, Direction::Given);
+    let held = world.grants(shop, Direction::Held);
     assert_eq!(given[0].grant, held[0].grant);
 }
 
@@ -318,7 +316,8 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
 #[test]
 fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
     let (mut world, alice, shop) = with_contact(68);
-    let (mut asked, mut lent) = (Vec::new(), Vec::new());
+    let mut asked = Vec::new();
+    let mut lent = Vec::new();
     for mode in [Mode::Follow, Mode::Once, Mode::Reference] {
         let until = Some(world.wall(shop).after(Duration::from_secs(30 * 86_400)));
         let lending = Lending {

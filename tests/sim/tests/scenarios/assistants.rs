@@ -48,7 +48,8 @@ fn open(store: &mut SimDisk, vault: Vault, now: Now, rng: &mut TestRng) -> Host 
 
 impl Home {
     fn with_max() -> Self {
-        let (mut rng, mut store) = (TestRng::stream(1, "assistants"), SimDisk::new(Vec::new()));
+        let mut rng = TestRng::stream(1, "assistants");
+        let mut store = SimDisk::new(Vec::new());
         let now = Now {
             wall: Timestamp::from_millis(1_800_000_000_000),
             running: Duration::ZERO,
@@ -132,10 +133,8 @@ impl Home {
     }
 
     fn for_a_day(&self, peer: &str, selector: &str) -> Lending {
-        let (selectors, purpose) = (
-            vec![selector.parse().unwrap()],
-            Purpose::parse("service").unwrap(),
-        );
+        let selectors = vec![selector.parse().unwrap()];
+        let purpose = Purpose::parse("service").unwrap();
         Lending {
             peer: peer.into(),
             selectors,
@@ -279,7 +278,8 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
 
 #[test]
 fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
-    let (mut home, answer) = (Home::with_max(), ComputedAnswer::AgeBand);
+    let mut home = Home::with_max();
+    let answer = ComputedAnswer::AgeBand;
     let fix = |month, band| {
         let month = Month {
             year: 2027,

@@ -245,10 +245,8 @@ fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
 #[test]
 fn a_peer_that_has_used_its_share_of_a_market_still_gets_a_revocation() {
     let mut world = World::seeded(48_007);
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one"]);
+    let bo = world.person_at_home("bo", &[]);
     world.pair(ana, bo);
     world.set(ana, CITY, "Lyon");
     let grant = world.grant(ana, bo, [CITY]);

@@ -37,7 +37,8 @@ fn losses(world: &World, node: NodeId, since: usize) -> usize {
 /// A shop that was restored to a time before it met Alice. She forgets it, as the guide advises.
 fn lost_and_forgotten(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let early = world.nodes[shop.0].disk.clone();
     world.pair(alice, shop);
     world.settle();
@@ -52,7 +53,8 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_the_one_that_followed() 
     let (mut world, alice, shop) = lost_and_forgotten(5_000);
     world.pair(alice, shop);
     world.settle();
-    let (before, since) = (line(&world, alice, shop), world.happened.len());
+    let before = line(&world, alice, shop);
+    let since = world.happened.len();
     assert!(before.is_some());
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(
@@ -88,7 +90,8 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_a_pairing_under_way() {
 fn words_that_differ_are_told_before_the_line_is_given_up() {
     for first in 0..2 {
         let mut world = World::seeded(5_010 + first);
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         let (invited, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
         let mut sides = [(alice, invited), (shop, scanned.id)];
@@ -188,7 +191,8 @@ fn what_is_taken_back_is_told_at_once_however_long_the_peer_was_away() {
 #[test]
 fn what_one_vendor_has_to_say_to_another_that_is_away_outlives_its_own_restart() {
     let mut world = World::seeded(5_055);
-    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    let bank = world.vendor("bank");
+    let shop = world.vendor("shop");
     world.pair(bank, shop);
     world.settle();
     for node in [shop, bank] {
@@ -207,7 +211,8 @@ fn what_one_vendor_has_to_say_to_another_that_is_away_outlives_its_own_restart()
 #[test]
 fn what_one_vendor_said_to_another_over_a_line_that_broke_outlives_its_own_restart() {
     let mut world = World::seeded(5_056);
-    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    let bank = world.vendor("bank");
+    let shop = world.vendor("shop");
     world.pair(bank, shop);
     world.settle();
     world.cut(bank, shop);
@@ -225,7 +230,8 @@ fn what_one_vendor_said_to_another_over_a_line_that_broke_outlives_its_own_resta
 #[test]
 fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_sending_it() {
     let mut world = World::seeded(5_058);
-    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    let bank = world.vendor("bank");
+    let shop = world.vendor("shop");
     world.pair(bank, shop);
     world.set(bank, CITY, "Paris");
     world.settle();
@@ -276,7 +282,8 @@ fn a_vendor_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
 #[test]
 fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
     let mut world = World::seeded(5_060);
-    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    let bank = world.vendor("bank");
+    let shop = world.vendor("shop");
     world.pair(bank, shop);
     world.set(bank, CITY, "Paris");
     world.grant(bank, shop, [CITY]);

@@ -240,14 +240,13 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
 #[test]
 fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     let mut world = World::seeded(31_101);
-    let ((ana, wish, posted), (_, _, his)) = (buyer(&mut world, "ana"), buyer(&mut world, "bob"));
+    let (ana, wish, posted) = buyer(&mut world, "ana");
+    let (_, _, his) = buyer(&mut world, "bob");
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     let mut flipped = quote(&mut world, watt, &posted);
     flipped[2_000] ^= 1;
-    let (anothers, blocked) = (
-        quote(&mut world, watt, &his),
-        quote(&mut world, watt, &posted),
-    );
+    let anothers = quote(&mut world, watt, &his);
+    let blocked = quote(&mut world, watt, &posted);
     assert_eq!(
         take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]),
         0
@@ -285,10 +284,8 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
     let mut world = World::seeded(31_102);
     let (ana, wish, _) = buyer(&mut world, "anastasia");
     let volt = seller(&mut world, "volt");
-    let (signed, genuine) = (
-        standing(&mut world, volt),
-        super::restoring::backup(&world, volt),
-    );
+    let signed = standing(&mut world, volt);
+    let genuine = super::restoring::backup(&world, volt);
     choose_standing(&mut world, ana, wish, &signed);
     // It can open the choice, and has no domain at first, then the same one with another key.
     for change in [Ours::Remove, Ours::Prove("volt.example".to_owned())] {
@@ -454,10 +451,8 @@ fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
     let (ana, wish, posted) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     world.set_clock_ahead(volt, 2 * 86_400_000);
-    let (quotes, signed) = (
-        [quote(&mut world, volt, &posted)],
-        standing(&mut world, volt),
-    );
+    let quotes = [quote(&mut world, volt, &posted)];
+    let signed = standing(&mut world, volt);
     assert_eq!(take(&mut world, ana, wish, &quotes), 0);
     assert!(matches!(
         world.outcome(ana, choosing(wish, &signed)),
@@ -509,10 +504,8 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
         world.done(shop, Ours::Prove(domain.to_owned()));
         [(); 3].map(|()| quote(&mut world, shop, &posted))
     };
-    let (honest, late) = (
-        quotes_of("volt", "volt.example"),
-        quotes_of("watt", "watt.example"),
-    );
+    let honest = quotes_of("volt", "volt.example");
+    let late = quotes_of("watt", "watt.example");
     let forged = Vec::from_iter(
         (0..34).flat_map(|number| quotes_of(&format!("forger{number}"), "volt.example")),
     );
@@ -544,7 +537,8 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
 fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     let mut world = World::seeded(31_105);
     let volt = seller(&mut world, "volt");
-    let (signed, mut rng) = (standing(&mut world, volt), TestRng::stream(1, "choices"));
+    let signed = standing(&mut world, volt);
+    let mut rng = TestRng::stream(1, "choices");
     let mut sealed = |world: &mut World, inviter: NodeId| {
         let text = world.done(inviter, command::Invite::new(60 * MINUTE)).1;
         let invitation = Invitation::parse(&text).unwrap().to_bytes().to_vec();

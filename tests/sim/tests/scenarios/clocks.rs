@@ -51,7 +51,8 @@ fn make_older(world: &mut World, lender: NodeId, holder: NodeId) {
         .kinds
         .retain(|spoken| spoken.kind != Expired::KIND);
     let node = &mut world.nodes[lender.0];
-    let (vault, now) = (node.vault(), node.now(world.now_us));
+    let vault = node.vault();
+    let now = node.now(world.now_us);
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut node.rng, now);
     tx.put(&Key::vocabulary(id), &row);
     let (writes, _) = tx.finish();

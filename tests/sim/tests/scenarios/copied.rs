@@ -18,7 +18,8 @@ const CITY: &str = "contact/me/city";
 /// Alice, a copy of her home that does not run yet, and the shop.
 fn copied(seed: u64) -> (World, NodeId, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(shop, alice);
     world.set(alice, CITY, "Paris");
     world.grant(alice, shop, [CITY]);

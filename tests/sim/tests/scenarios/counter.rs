@@ -89,7 +89,8 @@ fn a_code_connects_one_after_another_with_nobody_at_the_shop_until_it_is_withdra
     world.start(shop);
     connects(&mut world, bob, &code);
 
-    let (hers, theirs) = (world.peer(alice, shop), world.done(shop, command::Peers {}));
+    let hers = world.peer(alice, shop);
+    let theirs = world.done(shop, command::Peers {});
     assert_eq!(
         (hers.state, hers.words.len(), theirs.len()),
         (PeerState::Paired, 6, 2)
@@ -219,7 +220,8 @@ fn a_fetched_invitation_serves_only_its_fetcher_once_and_over_its_connection() {
         code: code.name(),
         receiver: secret(1).public().to_vec(),
     };
-    let (link, other_link) = (world.stranger(shop), world.stranger(shop));
+    let link = world.stranger(shop);
+    let other_link = world.stranger(shop);
     let issued = answer(&mut world, shop, link, &fetch(&code)).unwrap();
     assert_eq!(
         fetched(&code, secret(2), &issued).err(),

@@ -186,7 +186,8 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
     for inviter_crashes in [true, false] {
         for boundary in 0..200 {
             let mut world = World::seeded(94);
-            let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+            let alice = world.person("alice");
+            let shop = world.vendor("shop");
             let (id, text) = world.invitation(alice);
             let victim = if inviter_crashes { alice } else { shop };
             world.crash_after(victim, boundary);

@@ -41,7 +41,8 @@ impl Shop {
     ) -> String {
         let Self(world, shop) = self;
         let ids = |world: &World| world.inspect(*shop, |tx| Relationship::all(tx).unwrap());
-        let (before, person) = (ids(world), world.person(name));
+        let before = ids(world);
+        let person = world.person(name);
         let (inviter, scanner) = if shop_invites {
             (*shop, person)
         } else {

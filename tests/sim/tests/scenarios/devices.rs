@@ -76,11 +76,9 @@ struct Homes {
 
 fn homes(seed: u64, marking: fn([NodeId; 2]) -> Vec<NodeId>) -> Homes {
     let mut world = World::seeded(seed);
-    let (laptop, phone, shop) = (
-        world.person_at_home("laptop", &["one"]),
-        phone(&mut world),
-        world.vendor("shop"),
-    );
+    let laptop = world.person_at_home("laptop", &["one"]);
+    let phone = phone(&mut world);
+    let shop = world.vendor("shop");
     world.pair(shop, laptop);
     world.set(laptop, CITY, "Lyon");
     world.set(laptop, "identity/me/passport", "12AB34567");
@@ -103,10 +101,8 @@ fn linked(seed: u64) -> Homes {
 #[test]
 fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_openings() {
     let mut world = World::seeded(1);
-    let (shop, phone) = (
-        world.node("shop", NodeKind::Vendor, Reach::Public),
-        phone(&mut world),
-    );
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let phone = phone(&mut world);
     world.add_market(shop, "one");
     world.pair(shop, phone);
     world.set(phone, CITY, "Lyon");

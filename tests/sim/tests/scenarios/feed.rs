@@ -95,7 +95,8 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
 #[test]
 fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait() {
     let (mut world, alice, mut crm, grant) = lent(3_002);
-    let (shop, bob) = (crm.node, world.person("bob"));
+    let shop = crm.node;
+    let bob = world.person("bob");
     world.pair(shop, bob);
     world.set(bob, CITY, "Nice");
     let bobs = world.grant(bob, shop, [CITY]);
@@ -218,7 +219,8 @@ fn what_was_taken_back_is_not_told_as_lent_again() {
 #[test]
 fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
     let (mut world, alice, mut crm, _) = lent(3_005);
-    let (shop, hour) = (crm.node, Duration::from_secs(3_600));
+    let shop = crm.node;
+    let hour = Duration::from_secs(3_600);
     world.grant_on(
         alice,
         shop,
@@ -246,7 +248,8 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
 #[test]
 fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_counted() {
     let (mut world, alice, mut crm, grant) = lent(3_006);
-    let (shop, people) = (crm.node, Vec::from_iter(crm.copy.keys().copied()));
+    let shop = crm.node;
+    let people = Vec::from_iter(crm.copy.keys().copied());
     world.set(alice, CITY, "Lyon");
     world.settle();
     crm.follow(&mut world);
@@ -308,7 +311,8 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
 #[test]
 fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
     let (mut world, alice, crm, _) = lent(3_016);
-    let (shop, people) = (crm.node, Vec::from_iter(crm.copy.keys().copied()));
+    let shop = crm.node;
+    let people = Vec::from_iter(crm.copy.keys().copied());
     world.set(alice, EMAIL, "alice@example.org");
     world.grant_on(alice, shop, [EMAIL], Terms::default());
     world.settle();
@@ -427,7 +431,8 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
 #[test]
 fn a_record_that_is_linked_to_one_customer_leaves_another_who_was_lent_it() {
     let (mut world, alice, crm, _) = lent(3_010);
-    let (shop, bob) = (crm.node, world.person("bob"));
+    let shop = crm.node;
+    let bob = world.person("bob");
     world.pair(shop, bob);
     world.set(shop, "order/7/note", "for Alice");
     world.grant(shop, bob, ["order/7/note"]);

@@ -17,7 +17,8 @@ const CITY: &str = "contact/me/city";
 
 fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(shop, alice);
     world.set(alice, CITY, "Paris");
     let grant = world.grant(alice, shop, [CITY]);
@@ -198,7 +199,8 @@ fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_compan
 #[test]
 fn the_invitation_of_another_changes_nothing_even_if_that_one_is_known_too() {
     let (mut world, alice, shop, _) = lent(2_803);
-    let (bank, thief) = (world.vendor("bank"), world.vendor("thief"));
+    let bank = world.vendor("bank");
+    let thief = world.vendor("thief");
     world.pair(bank, alice);
     world.move_away(shop);
     world.settle();
@@ -293,7 +295,8 @@ fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() 
     // The network answers with the first node that has any of the addresses, and this one comes
     // first.
     let stranger = world.vendor("stranger");
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(shop, alice);
     world
         .outcome(shop, Ours::Prove("shop.example".to_owned()))

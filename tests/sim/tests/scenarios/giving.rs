@@ -306,7 +306,9 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
     };
     assert_eq!(world.outcome(shop, ask).unwrap_err(), Refusal::GiftAsked {});
 
-    let (selectors, purpose, mode) = (lending.selectors, lending.purpose, Mode::Give);
+    let selectors = lending.selectors;
+    let purpose = lending.purpose;
+    let mode = Mode::Give;
     let asked = Asked {
         ask: AskId::from_bytes([1; 16]),
         required: selectors.clone(),
@@ -340,7 +342,8 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
 fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     let (mut world, alice, shop) = invoiced(1_740);
     let selectors: Vec<Selector> = vec!["company/*/name".parse().unwrap()];
-    let (purpose, mode) = (Purpose::parse("delivery").unwrap(), Mode::Follow);
+    let purpose = Purpose::parse("delivery").unwrap();
+    let mode = Mode::Follow;
     let lending = Lending {
         peer: "shop".into(),
         selectors: selectors.clone(),
@@ -374,7 +377,9 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     });
     assert_eq!(place.record.kind.as_str(), "their_rule");
 
-    let (ask, reason, benefit) = (AskId::from_bytes([1; 16]), String::new(), String::new());
+    let ask = AskId::from_bytes([1; 16]);
+    let reason = String::new();
+    let benefit = String::new();
     let asked = Asked {
         ask,
         required: selectors,
@@ -392,10 +397,8 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
 }
 
 fn give(world: &mut World, shop: NodeId, path: &str, text: &str) -> Result<(), Refusal> {
-    let (items, purpose) = (
-        set(path, text).items,
-        Purpose::parse("DeliveryOfGoods").unwrap(),
-    );
+    let items = set(path, text).items;
+    let purpose = Purpose::parse("DeliveryOfGoods").unwrap();
     world.outcome(
         shop,
         command::Give {
@@ -414,10 +417,8 @@ fn giving_one_invoice_gives_no_draft_that_is_written_before_or_after_it() {
     give(&mut world, shop, "invoice/9/total", "30").unwrap();
     give(&mut world, shop, "invoice/9/note", "thank you").unwrap();
     world.set(shop, "invoice/8/note", "a slow payer");
-    let (items, purpose) = (
-        set("invoice/all/total", "for nobody in particular").items,
-        Purpose::parse("DeliveryOfGoods").unwrap(),
-    );
+    let items = set("invoice/all/total", "for nobody in particular").items;
+    let purpose = Purpose::parse("DeliveryOfGoods").unwrap();
     world.done(
         shop,
         command::Give {

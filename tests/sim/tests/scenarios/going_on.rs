@@ -63,7 +63,8 @@ fn each_of_many_relationships_goes_on_in_a_new_log() {
 #[test]
 fn a_pairing_that_was_never_confirmed_is_gone_with_the_home_and_can_be_done_again() {
     let mut world = World::seeded(4_301);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(shop);
     world.accepted(alice, &text);
     let kept =
@@ -138,7 +139,8 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
 fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     let mut world = World::seeded(4_304);
     // Nobody can dial her, so only her own hello can connect them.
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.set(alice, CITY, "Paris");
     world.grant(alice, shop, [CITY]);
@@ -219,10 +221,8 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.settle();
     let home = backup(&world, shop);
     world.set(alice, STREET, "2");
-    let (first, second) = (
-        world.grant(alice, shop, [STREET]),
-        world.grant(alice, shop, [CITY, PHONE]),
-    );
+    let first = world.grant(alice, shop, [STREET]);
+    let second = world.grant(alice, shop, [CITY, PHONE]);
     world.settle();
     world.stop(shop);
     world.settle();
@@ -321,7 +321,8 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
     // restore.
     for steps in 0.. {
         let mut world = World::seeded(4_317);
-        let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+        let alice = world.person_behind_nat("alice");
+        let shop = world.vendor("shop");
         world.pair(shop, alice);
         world.set(alice, PHONE, "0123");
         world.settle();

@@ -41,7 +41,8 @@ fn invite(customer: &str, ask: Option<Box<Asking>>) -> Invite {
 #[test]
 fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
     let mut world = World::seeded(30_100);
-    let (shop, alice) = (world.vendor("shop"), world.person("alice"));
+    let shop = world.vendor("shop");
+    let alice = world.person("alice");
     let restart = |world: &mut World| {
         world.crash(shop);
         world.start(shop);
@@ -117,7 +118,8 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
 #[test]
 fn an_invitation_with_a_bad_ask_or_number_is_not_made() {
     let mut world = World::seeded(30_101);
-    let (shop, alice) = (world.vendor("shop"), world.person("alice"));
+    let shop = world.vendor("shop");
+    let alice = world.person("alice");
     let city = || *asking("contact/me/city");
     let soon = world.wall(shop).after(HOUR / 2);
     for ask in [
@@ -168,11 +170,9 @@ fn rows_read(world: &mut World, node: NodeId, work: impl FnOnce(&mut World)) -> 
 #[test]
 fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_is_still_found() {
     let mut world = World::seeded(30_102);
-    let (shop, alice, bob) = (
-        world.vendor("shop"),
-        world.person("alice"),
-        world.person("bob"),
-    );
+    let shop = world.vendor("shop");
+    let alice = world.person("alice");
+    let bob = world.person("bob");
     let (_, oldest, _) = world.done(shop, invite("first", None));
     let among_few = rows_read(&mut world, shop, |world| world.pair(shop, alice));
     for number in 2..COMPANY_INVITATIONS_MAX {

@@ -35,7 +35,8 @@ fn how_far_each_has_the_others_log_is_shown() {
     let before = world.peer(alice, shop).mine_seq;
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    let (ours, theirs) = (world.peer(alice, shop), world.peer(shop, alice));
+    let ours = world.peer(alice, shop);
+    let theirs = world.peer(shop, alice);
     // The grant with its keys, and the value.
     assert_eq!((ours.mine_seq, ours.queued), (before + 2, 0));
     assert_eq!(
@@ -113,7 +114,8 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     world.settle();
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
     assert!(
@@ -210,7 +212,8 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     world.verify(alice);
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
     let logs = incarnation::logs(&tx, &relationship).unwrap();
@@ -284,7 +287,8 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
     for number in 0..5 {
         world.set(alice, &format!("thing/t{number}/name"), "x");
     }
-    let (mut seen, mut after) = (Vec::new(), None);
+    let mut seen = Vec::new();
+    let mut after = None;
     for _ in 0..3 {
         let command = view::Export {
             kind: None,

@@ -270,10 +270,8 @@ fn two_vendors_see_one_record_under_different_pseudonyms() {
     world.grant(alice, bank, ["transaction/*/amount"]);
     world.grant(alice, shop, ["transaction/*/amount"]);
     world.settle();
-    let (at_bank, at_shop) = (
-        world.listed(bank, alice, "transaction"),
-        world.listed(shop, alice, "transaction"),
-    );
+    let at_bank = world.listed(bank, alice, "transaction");
+    let at_shop = world.listed(shop, alice, "transaction");
     assert_eq!((at_bank.len(), at_shop.len()), (1, 1));
     assert_ne!(at_bank[0].0, at_shop[0].0);
 }

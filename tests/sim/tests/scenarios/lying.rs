@@ -445,7 +445,8 @@ fn a_grant_is_given_once_whatever_comes_later_under_its_id() {
 /// of the pairing there.
 fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.set(alice, "contact/me/city", "Paris");
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
@@ -638,7 +639,8 @@ fn a_reader_that_does_not_count_is_served_its_number_in_an_hour_and_told_once() 
     world.settle();
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let (mut served, mut told) = (BTreeSet::new(), BTreeSet::new());
+    let mut served = BTreeSet::new();
+    let mut told = BTreeSet::new();
     for number in 0..READS_PER_HOUR + 20 {
         let nonce = [u8::try_from(number).unwrap(); 16];
         let read = Body::Read(Read {

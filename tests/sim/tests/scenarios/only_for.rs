@@ -22,7 +22,8 @@ fn a_detail_for_one_company_reaches_no_other_under_the_same_name() {
     for mode in [Mode::Follow, Mode::Once, Mode::Reference] {
         let mut world = World::seeded(53);
         let (alice, shop) = world.paired("alice", "shop");
-        let (early, late) = (world.vendor("early"), world.vendor("late"));
+        let early = world.vendor("early");
+        let late = world.vendor("late");
         world.pair(alice, early);
         world.pair(alice, late);
         let path = format!("only_for/{}/door_code", world.id_of(alice, "shop"));

@@ -782,8 +782,8 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         let key = world.inspect(evil.node, |tx| {
             Relationship::named(tx, "shop").unwrap().signing()
         });
-        (entry.header, entry.signature) =
-            (header.to_vec(), key.sign(ENTRY_DOMAIN, &header).to_vec());
+        entry.header = header.to_vec();
+        entry.signature = key.sign(ENTRY_DOMAIN, &header).to_vec();
         let message = evil.message(world, vec![entry]);
         evil.says(world, &message)
     });

@@ -25,11 +25,9 @@ use allod_sim::{
 #[test]
 fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
     let mut world = World::seeded(70);
-    let (alice, shop, thief) = (
-        world.person("alice"),
-        world.vendor("shop"),
-        world.person("thief"),
-    );
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
+    let thief = world.person("thief");
     let (id, text) = world.invitation(alice);
     let first = world.accepted(shop, &text);
     assert_eq!(first.stage, PairingStage::Comparing);
@@ -42,7 +40,8 @@ fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
 #[test]
 fn two_who_are_connected_are_told_so_and_not_connected_twice() {
     let mut world = World::seeded(8_190);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.settle();
     let (id, text) = world.invitation(alice);
@@ -77,11 +76,9 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
 #[test]
 fn a_used_invitation_stays_used_over_a_crash() {
     let mut world = World::seeded(71);
-    let (alice, shop, thief) = (
-        world.person("alice"),
-        world.vendor("shop"),
-        world.person("thief"),
-    );
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
+    let thief = world.person("thief");
     let (_, text) = world.invitation(alice);
     world.accepted(shop, &text);
     world.crash(alice);
@@ -93,7 +90,8 @@ fn a_used_invitation_stays_used_over_a_crash() {
 #[test]
 fn an_expired_invitation_is_refused_by_both_sides() {
     let mut world = World::seeded(72);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     world.run_for(Duration::from_secs(121));
     assert_eq!(
@@ -119,7 +117,8 @@ fn an_expired_invitation_is_refused_by_both_sides() {
 #[test]
 fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     let mut world = World::seeded(86);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(alice);
     world.stop(alice);
     let ended = world.accepted(shop, &text);
@@ -145,7 +144,8 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
 #[test]
 fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     let mut world = World::seeded(73);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     world.done(
@@ -167,7 +167,8 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
 #[test]
 fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     let mut world = World::seeded(74);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(alice);
     world.accepted(shop, &text);
     assert_eq!(world.peer(alice, shop).state, PeerState::Pending);
@@ -188,7 +189,8 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
 #[test]
 fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     let mut world = World::seeded(75);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.set(alice, "contact/me/city", "Paris");
     let (id, text) = world.invitation(alice);
     world.accepted(shop, &text);
@@ -217,7 +219,8 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
 #[test]
 fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     let mut world = World::seeded(76);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     world.done(
@@ -245,7 +248,8 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
 fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
     for ends in [true, false] {
         let mut world = World::seeded(96);
-        let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
+        let alice = world.person("alice");
+        let bob = world.person_behind_nat("bob");
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(bob, &text);
         world.done(
@@ -301,7 +305,8 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
 #[test]
 fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
     let mut world = World::seeded(97);
-    let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
+    let alice = world.person("alice");
+    let bob = world.person_behind_nat("bob");
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
     world.done(
@@ -328,7 +333,8 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
 #[test]
 fn who_confirmed_is_told_when_the_others_time_is_over() {
     let mut world = World::seeded(99);
-    let (shop, alice) = (world.vendor("shop"), world.person_behind_nat("alice"));
+    let shop = world.vendor("shop");
+    let alice = world.person_behind_nat("alice");
     let (id, text) = world.invitation(shop);
     world.accepted(alice, &text);
     world.done(
@@ -349,7 +355,8 @@ fn who_confirmed_is_told_when_the_others_time_is_over() {
 #[test]
 fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
     let mut world = World::seeded(98);
-    let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
+    let alice = world.person("alice");
+    let bob = world.person_behind_nat("bob");
     let (id, text) = world.invitation(alice);
     world.accepted(bob, &text);
     world.done(
@@ -369,7 +376,8 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
 #[test]
 fn damaged_cut_and_foreign_invitations_each_say_what_they_are() {
     let mut world = World::seeded(77);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(alice);
     let mut damaged = text.clone().into_bytes();
     let middle = damaged.len() / 2;
@@ -446,7 +454,8 @@ fn of_many_who_race_for_one_invitation_one_wins() {
 #[test]
 fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
     let mut world = World::seeded(79);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
@@ -462,7 +471,8 @@ fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
 #[test]
 fn an_invitation_that_was_taken_back_is_good_for_nobody() {
     let mut world = World::seeded(78);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     world.done(
         alice,
@@ -488,7 +498,8 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
     // nodes are idle.
     for seed in 0..120 {
         let mut world = World::seeded(7_900 + seed);
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
         let (yes, no) = if seed % 2 == 0 {
@@ -539,7 +550,8 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
             most_us: 20_000,
             ..Lines::CALM
         };
-        let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+        let alice = world.person("alice");
+        let shop = world.vendor("shop");
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
         world.done(
@@ -584,7 +596,8 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
 #[test]
 fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
     let mut world = World::seeded(8_181);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     for (node, id) in [(alice, id), (shop, scanned.id)] {
@@ -622,7 +635,8 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
 #[test]
 fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     let mut world = World::seeded(8_180);
-    let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
+    let alice = world.person("alice");
+    let bob = world.person_behind_nat("bob");
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
     world.done(
@@ -658,7 +672,8 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
 #[test]
 fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
     let mut world = World::seeded(79);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     world.done(
@@ -740,7 +755,8 @@ fn invitations(
 #[test]
 fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_end() {
     let mut world = World::seeded(82);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (used, text) = world.invitation(alice);
     world.accepted(shop, &text);
     let (taken_back, _) = world.invitation(alice);
@@ -816,10 +832,8 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
 #[test]
 fn so_many_pairings_wait_for_their_people_at_once() {
     let mut world = World::seeded(84);
-    let (inviters, shop) = (
-        [world.person("alice"), world.person("bob")],
-        world.vendor("shop"),
-    );
+    let inviters = [world.person("alice"), world.person("bob")];
+    let shop = world.vendor("shop");
     for number in 0..PENDING_MAX {
         let (_, text) = world.invitation(inviters[number % 2]);
         assert_eq!(
@@ -846,7 +860,8 @@ fn so_many_pairings_wait_for_their_people_at_once() {
 fn who_is_not_at_the_other_end_of_a_pairing_cannot_end_it() {
     let mut world = World::seeded(85);
     world.wiretap = Some(Vec::new());
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(alice);
     world.accepted(shop, &text);
     let mut answers = world
@@ -901,7 +916,8 @@ fn no_two_peers_have_one_name() {
 #[test]
 fn a_pairing_that_nobody_confirms_is_erased_also_after_a_restart() {
     let mut world = World::seeded(87);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (_, text) = world.invitation(alice);
     world.accepted(shop, &text);
     for (node, is_early) in [(alice, true), (shop, false)] {
@@ -922,7 +938,8 @@ fn a_pairing_that_nobody_confirms_is_erased_also_after_a_restart() {
 #[test]
 fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
     let mut world = World::seeded(95);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let (id, text) = world.invitation(shop);
     match world.outcome(
         shop,
@@ -944,7 +961,8 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
 #[test]
 fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
     let mut world = World::seeded(48_701);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     world.wiretap = Some(Vec::new());
     let (id, text) = world.invitation(shop);
     let scanned = world.accepted(alice, &text);
@@ -993,7 +1011,8 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
 #[test]
 fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() {
     let mut world = World::seeded(48_702);
-    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let alice = world.person("alice");
+    let shop = world.vendor("shop");
     let text = world
         .done(
             shop,
@@ -1004,17 +1023,16 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
             },
         )
         .text;
-    (world.network.lines.least_us, world.network.lines.most_us) = (7_000_000, 7_000_000);
+    world.network.lines.least_us = 7_000_000;
+    world.network.lines.most_us = 7_000_000;
     world.wiretap = Some(Vec::new());
-    let (began_us, ticket) = (
-        world.now_us,
-        world.give(
-            alice,
-            command::Accept {
-                text,
-                petname: None,
-            },
-        ),
+    let began_us = world.now_us;
+    let ticket = world.give(
+        alice,
+        command::Accept {
+            text,
+            petname: None,
+        },
     );
     while world
         .wiretap

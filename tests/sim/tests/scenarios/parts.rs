@@ -46,7 +46,8 @@ fn part(system: &str, id: RequestId, records: &[(&str, &str)]) -> PutPart {
         .iter()
         .map(|(record, text)| (record.parse().unwrap(), item(text)))
         .collect();
-    let (system, request) = (system.to_owned(), id.long());
+    let system = system.to_owned();
+    let request = id.long();
     PutPart {
         system,
         person: None,
@@ -241,7 +242,8 @@ fn an_erasure_is_partial_if_a_system_keeps_something_and_lent_copies_are_gone_on
     world.settle();
 
     let view = show(&mut world, alice, id);
-    let (outcome, covered) = (view.request.outcome.unwrap(), view.request.covered.unwrap());
+    let outcome = view.request.outcome.unwrap();
+    let covered = view.request.covered.unwrap();
     assert_eq!(
         (
             view.state,

@@ -67,7 +67,8 @@ fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
     let (mut world, alice) = life();
     let now_us = world.now_us;
     let node = &mut world.nodes[alice.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     change(&mut tx);
     let held = catch_unwind(AssertUnwindSafe(|| invariants::hold(&tx)));
@@ -295,7 +296,8 @@ fn what_was_taken_back_does_not_leave_even_if_it_lies_ready() {
     let now_us = world.now_us;
     world.stop(alice);
     let node = &mut world.nodes[alice.0];
-    let (vault, now) = (node.vault(), node.now(now_us));
+    let vault = node.vault();
+    let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let mut grant = only_grant(&tx, "bank");
     hands_over(&mut tx, "bank", &mut grant);

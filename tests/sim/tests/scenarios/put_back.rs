@@ -103,7 +103,8 @@ fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &Sync, w
 fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
     let mut world = World::seeded(4_200);
     let alice = world.person("alice");
-    let (first, second) = (world.vendor("first"), world.vendor("second"));
+    let first = world.vendor("first");
+    let second = world.vendor("second");
     let (_, text) = world.invitation(alice);
     let home = backup(&world, alice);
     // Somebody used it since, which the backup does not know.
@@ -132,7 +133,8 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
     let early = backup(&world, shop);
     world.put_back(shop, early);
     world.run_for(Duration::from_secs(800));
-    let (with_shop, with_gym) = (logs(&world, alice, "shop"), logs(&world, alice, "gym"));
+    let with_shop = logs(&world, alice, "shop");
+    let with_gym = logs(&world, alice, "gym");
     assert_eq!((with_shop.len(), with_gym.len()), (4, 2));
     let home = backup(&world, shop);
     for taken in &with_shop[..3] {

@@ -29,10 +29,8 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 /// Two people at home, of whom only the inviter has a market.
 fn friends(world: &mut World) -> (NodeId, NodeId) {
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one"]);
+    let bo = world.person_at_home("bo", &[]);
     world.pair(ana, bo);
     world.settle();
     (ana, bo)
@@ -133,10 +131,8 @@ fn two_homes_pair_lend_and_take_back_through_the_inviters_market() {
 #[test]
 fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
     let mut world = World::seeded(2);
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one", "two"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one", "two"]);
+    let bo = world.person_at_home("bo", &[]);
     let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
     let [used_boxes, unused_boxes] =
         [&used, &unused].map(|text| read_invitation(text).unwrap().boxes(Platform::Computer));
@@ -165,7 +161,8 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
 #[test]
 fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
-    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let shop = shop_at_home(&mut world);
+    let ana = world.person_at_home("ana", &[]);
     let code = world.done(
         shop,
         command::AddCode {
@@ -208,7 +205,8 @@ fn restart_later(world: &mut World, node: NodeId) {
 #[test]
 fn a_flood_through_the_market_leaves_the_counter_open() {
     let mut world = World::seeded(4);
-    let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
+    let shop = world.vendor("shop");
+    let ana = world.person_at_home("ana", &[]);
     world.add_market(shop, "one");
     let text = world
         .done(
@@ -229,10 +227,8 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
             words: WordsAre::Different,
         },
     );
-    let (fetch, counter) = (
-        first_request(&world, ana, Channel::Pair),
-        box_for(&world, shop, Serves::Counter),
-    );
+    let fetch = first_request(&world, ana, Channel::Pair);
+    let counter = box_for(&world, shop, Serves::Counter);
     world.wiretap = Some(Vec::new());
     for _ in 0..700 {
         let link = world.call_at(&counter);
@@ -258,10 +254,8 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
 #[test]
 fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
-    let (shop, ana) = (
-        world.node("shop", NodeKind::Vendor, Reach::Public),
-        world.person_at_home("ana", &["one"]),
-    );
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let ana = world.person_at_home("ana", &["one"]);
     world.add_market(shop, "one");
     let code = world.done(
         shop,
@@ -384,10 +378,8 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
 #[test]
 fn a_public_company_answers_its_code_at_its_box_too() {
     let mut world = World::seeded(51);
-    let (shop, ana) = (
-        world.node("shop", NodeKind::Vendor, Reach::Public),
-        world.person_at_home("ana", &[]),
-    );
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let ana = world.person_at_home("ana", &[]);
     world.add_market(shop, "one");
     let text = world
         .done(
@@ -421,10 +413,8 @@ fn a_public_company_answers_its_code_at_its_box_too() {
 #[test]
 fn a_relationship_that_began_through_a_market_moves_to_a_public_address() {
     let mut world = World::seeded(6);
-    let (shop, ana) = (
-        world.node("shop", NodeKind::Vendor, Reach::Public),
-        world.person_at_home("ana", &["one"]),
-    );
+    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let ana = world.person_at_home("ana", &["one"]);
     world.pair(ana, shop);
     world.settle();
     assert_eq!(
@@ -449,7 +439,8 @@ fn a_relationship_that_began_through_a_market_moves_to_a_public_address() {
 #[test]
 fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
     let mut world = World::seeded(7);
-    let (neighbour, shop) = (world.vendor("neighbour"), shop_at_home(&mut world));
+    let neighbour = world.vendor("neighbour");
+    let shop = shop_at_home(&mut world);
     world.nodes[neighbour.0].took_over = world.nodes[shop.0].addresses();
     let (ana, bo) = friends(&mut world);
     restart(&mut world, &[ana, bo]);
@@ -547,10 +538,8 @@ fn a_box_serves_only_whom_it_is_for() {
 #[test]
 fn a_market_that_fails_every_request_is_never_the_peers_no() {
     let mut world = World::seeded(11);
-    let (ana, bo) = (
-        world.person_at_home("ana", &["one"]),
-        world.person_at_home("bo", &[]),
-    );
+    let ana = world.person_at_home("ana", &["one"]);
+    let bo = world.person_at_home("bo", &[]);
     let (_, text) = world.invitation(ana);
     let view = world.accepted(bo, &text);
     world.markets.temper.stonewalls = true;
@@ -618,7 +607,8 @@ fn a_restored_home_has_its_boxes_again() {
 #[test]
 fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five_minutes() {
     let mut world = World::seeded(48_601);
-    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let shop = shop_at_home(&mut world);
+    let ana = world.person_at_home("ana", &[]);
     let text = world
         .done(
             shop,
@@ -651,7 +641,8 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
 #[test]
 fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
     let mut world = World::seeded(48_602);
-    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let shop = shop_at_home(&mut world);
+    let ana = world.person_at_home("ana", &[]);
     let text = world
         .done(
             shop,

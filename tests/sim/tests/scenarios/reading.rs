@@ -589,7 +589,8 @@ fn what_a_peer_lends_is_listed_page_by_page_and_each_record_once() {
         .into_iter()
         .map(|(id, _)| id)
         .collect();
-    let (mut seen, mut after) = (Vec::new(), None);
+    let mut seen = Vec::new();
+    let mut after = None;
     for _ in 0..3 {
         let page = Page { limit: 2, after };
         let list = command::List {

@@ -163,10 +163,8 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
         hex(&agreement::built_in())
     );
     assert!(wine.passes("DPD").is_empty());
-    let (ask, until) = (
-        wine.asks(),
-        Some(wine.world.wall(wine.ana).after(10 * MINUTE)),
-    );
+    let ask = wine.asks();
+    let until = Some(wine.world.wall(wine.ana).after(10 * MINUTE));
     let only = vec![STREET.parse().unwrap()];
     wine.world.done(
         wine.ana,

@@ -581,7 +581,8 @@ fn what_was_granted_since_the_backup_of_who_asked_counts_as_granted() {
 #[test]
 fn a_vendor_that_is_put_back_calls_another_that_has_no_reason_to_call_it() {
     let mut world = World::seeded(4_054);
-    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    let bank = world.vendor("bank");
+    let shop = world.vendor("shop");
     world.pair(bank, shop);
     world.settle();
     let home = backup(&world, shop);

@@ -30,10 +30,8 @@ const A_WHILE: Duration = Duration::from_secs(3_600);
 const PAST_THE_PAUSE: Duration = Duration::from_secs(4 * 86_400);
 
 fn invoice(world: &mut World, shop: NodeId, to: NodeId, number: u8) -> Result<(), Refusal> {
-    let (peer, purpose) = (
-        world.name(to).to_owned(),
-        Purpose::parse("DeliveryOfGoods").unwrap(),
-    );
+    let peer = world.name(to).to_owned();
+    let purpose = Purpose::parse("DeliveryOfGoods").unwrap();
     let items = set(&format!("invoice/{number}/total"), &number.to_string()).items;
     world.outcome(
         shop,
@@ -67,7 +65,8 @@ fn back_and_away(world: &mut World, shop: NodeId) -> (u64, u64) {
 #[test]
 fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
     let mut world = World::seeded(48_101);
-    let (shop, ana) = (world.vendor("shop"), world.person("ana"));
+    let shop = world.vendor("shop");
+    let ana = world.person("ana");
     let [kept, removed] = ["kept", "removed"].map(|name| {
         let hash = SecretHash::of(name.as_bytes());
         let key = AddKey {

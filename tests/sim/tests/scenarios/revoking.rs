@@ -661,7 +661,8 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
 /// Two vendors that can be dialled, and neither of which dials without a reason.
 fn two_vendors(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
-    let (shop, bank) = (world.vendor("shop"), world.vendor("bank"));
+    let shop = world.vendor("shop");
+    let bank = world.vendor("bank");
     world.pair(shop, bank);
     world.set(shop, "contact/me/city", "Paris");
     world.set(shop, "contact/me/street", "3 rue des Lilas");

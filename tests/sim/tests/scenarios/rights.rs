@@ -23,7 +23,8 @@ pub const A_WHILE: Duration = Duration::from_secs(900);
 /// Every world begins on 24 November 2026.
 pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.settle();
     (world, alice, shop)
@@ -103,7 +104,8 @@ fn step(request: RequestId, step: Step, at: Timestamp) -> Body {
 }
 
 fn backdated(request: RequestId) -> Body {
-    let (asked, right) = (Timestamp::from_millis(0), Right::Access);
+    let asked = Timestamp::from_millis(0);
+    let right = Right::Access;
     Body::RightRequested(Requested {
         request,
         right,
@@ -276,7 +278,8 @@ fn a_freeze_stops_neither_request_nor_answer() {
 #[test]
 fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
     let (mut world, alice, shop) = paired(1_806);
-    let (id, early) = (ask(&mut world, alice), world.wall(alice));
+    let id = ask(&mut world, alice);
+    let early = world.wall(alice);
     both_are_off(&mut world, [shop, alice], 35);
     world.stop(shop);
     let unreceipted = ask(&mut world, alice);

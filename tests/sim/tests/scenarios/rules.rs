@@ -128,10 +128,8 @@ fn leak(selector: &str) -> Tell {
 #[test]
 fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
     let mut night = Night::falls(22);
-    let (terms, until) = (
-        "SD-BASE-DP".to_owned(),
-        Some(night.world.wall(night.alice).after(HOUR)),
-    );
+    let terms = "SD-BASE-DP".to_owned();
+    let until = Some(night.world.wall(night.alice).after(HOUR));
     night
         .world
         .outcome(night.shop, Sets::Accept(vec![terms.clone()]))
@@ -165,7 +163,9 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
 #[test]
 fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     let mut night = Night::falls(1);
-    let (alice, shop, impostor) = (night.alice, night.shop, night.world.vendor("impostor"));
+    let alice = night.alice;
+    let shop = night.shop;
+    let impostor = night.world.vendor("impostor");
     night.world.pair(alice, impostor);
     // It even had the same thing once, so only the rule's binding stands in its way.
     night.world.grant_on(
@@ -212,7 +212,8 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
 #[test]
 fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
     let mut night = Night::falls(2);
-    let (alice, shop) = (night.alice, night.shop);
+    let alice = night.alice;
+    let shop = night.shop;
     for more in [PHONE, IBAN, COLUMN] {
         assert_eq!(night.asks(shop, &[CITY, more]), AskState::Open, "{more}");
     }
@@ -360,11 +361,9 @@ fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
 #[test]
 fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     let mut night = Night::falls(4);
-    let (alice, shop, agent) = (
-        night.alice,
-        night.shop,
-        night.world.node("agent", NodeKind::Agent, Reach::Anyone),
-    );
+    let alice = night.alice;
+    let shop = night.shop;
+    let agent = night.world.node("agent", NodeKind::Agent, Reach::Anyone);
     night.world.pair(alice, agent);
     let refuse = |thing: &str| {
         Add(Rule {
@@ -425,7 +424,8 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
         alice,
         shop,
     } = Night::falls(6);
-    let (ben, bank) = (world.person("ben"), world.vendor("bank"));
+    let ben = world.person("ben");
+    let bank = world.vendor("bank");
     world.pair(ben, shop);
     world.pair(alice, bank);
     world.set(ben, CITY, "Brest");

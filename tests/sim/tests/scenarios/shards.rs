@@ -144,10 +144,8 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
             app: None,
         },
     );
-    (
-        world.nodes[busy.0].took_over,
-        world.nodes[serving.0].took_over,
-    ) = (front.clone(), front);
+    world.nodes[busy.0].took_over = front.clone();
+    world.nodes[serving.0].took_over = front;
     let alice = world.person_behind_nat("alice");
     let scan = world.give(
         alice,
@@ -208,7 +206,8 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
         let mut listed = file(&world, &shards);
         if is_address_reused {
             // So the file makes her take the wrong shard for hers.
-            (world.nodes[shards[1].0].took_over, listed.shards[1]) = (old.clone(), old);
+            world.nodes[shards[1].0].took_over = old.clone();
+            listed.shards[1] = old;
         }
         assert!(serves_file(&mut world, alice, Found::Named, listed));
         assert_ne!(strays(&mut world, alice, own, 1_500), 0);

@@ -162,7 +162,8 @@ fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
 #[test]
 fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     let mut world = World::seeded(4_404);
-    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    let alice = world.person_behind_nat("alice");
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.set(alice, CITY, "Paris");
     world.grant(alice, shop, [CITY]);
@@ -295,7 +296,8 @@ fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
 #[test]
 fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     let (mut world, alice, shop, _) = lent(4_408);
-    let (old, made) = (backup(&world, shop), world.wall(shop));
+    let old = backup(&world, shop);
+    let made = world.wall(shop);
     much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
     world.put_back(shop, old.clone());
     world.run_for(A_WHILE);

@@ -36,10 +36,8 @@ const A_WHILE: Duration = Duration::from_secs(900);
 
 fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (
-        world.node("alice", NodeKind::Person, Reach::Anyone),
-        world.vendor("shop"),
-    );
+    let alice = world.node("alice", NodeKind::Person, Reach::Anyone);
+    let shop = world.vendor("shop");
     world.pair(alice, shop);
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -240,10 +238,8 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Decline).unwrap();
     let honest = show(&mut world, alice, &id).body;
-    let (peer, now) = (
-        world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap()),
-        world.wall(shop),
-    );
+    let peer = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap());
+    let now = world.wall(shop);
     let then = |verb, change: &dyn Fn(&mut Negotiation)| {
         let mut body = honest.clone();
         change(&mut body);
@@ -322,13 +318,12 @@ fn a_person_cannot_fill_a_companys_store_with_proposals() {
     let id = propose(&mut world, alice, STRICT);
     let mut body = show(&mut world, alice, &id).body;
     body.first.clauses.truncate(1);
-    let (peer, now) = (
-        world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap()),
-        world.wall(alice),
-    );
+    let peer = world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap());
+    let now = world.wall(alice);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     for number in 0..KEPT_MAX {
-        (body.first.salt, body.steps) = ((number as u128).to_le_bytes(), Vec::new());
+        body.first.salt = (number as u128).to_le_bytes();
+        body.steps = Vec::new();
         body.sign(&Parties::of(&peer, true), Verb::Proffer, now, |bytes| {
             peer.signing().sign(SIGNED_AS, bytes)
         });

@@ -192,13 +192,11 @@ fn access_and_export_bring_the_askers_messages_and_an_erasure_removes_only_hers(
         write(&mut world, node, peer, text).unwrap();
     }
     let exported = |world: &mut World| {
-        let (mut page, mut texts) = (
-            Page {
-                limit: 1,
-                after: None,
-            },
-            Vec::new(),
-        );
+        let mut page = Page {
+            limit: 1,
+            after: None,
+        };
+        let mut texts = Vec::new();
         loop {
             let listing = world.done(
                 shop,
@@ -272,7 +270,8 @@ fn a_flood_is_stored_and_answered_only_up_to_the_days_number() {
                 .next
         })
     };
-    let (mut evil, before) = (Evil::takes_over(&mut world, alice, shop), written(&world));
+    let mut evil = Evil::takes_over(&mut world, alice, shop);
+    let before = written(&world);
     let long = vec![b'a'; TEXT_MAX_BYTES + 1];
     let bad = [None, Some(&b" "[..]), Some(&[0xff][..]), Some(&long[..])];
     let flood = vec![Some(&b"Buy!"[..]); MESSAGES_HEARD_A_DAY as usize];

@@ -34,7 +34,8 @@ struct Late {
 /// She connects by the shop's code and lends her city. A phone does that through the shop's market.
 fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
     let mut world = World::seeded(seed);
-    let (shop, alice) = (world.vendor("shop"), world.person_behind_nat("alice"));
+    let shop = world.vendor("shop");
+    let alice = world.person_behind_nat("alice");
     if platform == Platform::Phone {
         world.add_market(shop, "one");
         world.stop(alice);
@@ -146,14 +147,12 @@ fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code(
         world.start(shop);
         world.run_for(MINUTE);
         connects(&mut world, alice, &code);
-        let (old, new) = (
-            world.peer(alice, shop),
-            world.done(
-                alice,
-                command::Peer {
-                    name: "shop-2".to_owned(),
-                },
-            ),
+        let old = world.peer(alice, shop);
+        let new = world.done(
+            alice,
+            command::Peer {
+                name: "shop-2".to_owned(),
+            },
         );
         assert_eq!(
             old.unrecognised.unwrap().successor.as_deref(),

@@ -58,7 +58,8 @@ fn calls(world: &World, node: NodeId, since: usize) -> usize {
 /// Changes the home of a node while it is stopped.
 pub fn edit(world: &mut World, node: NodeId, change: impl FnOnce(&mut Tx<'_>)) {
     world.stop(node);
-    let (home, mut rng) = (&mut world.nodes[node.0], TestRng::stream(1, "edit"));
+    let home = &mut world.nodes[node.0];
+    let mut rng = TestRng::stream(1, "edit");
     let vault = home.vault();
     let mut tx = Tx::new(&home.disk, &vault, &mut rng, home.now(world.now_us));
     change(&mut tx);
@@ -104,7 +105,8 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
         "who is read live goes last"
     );
     for (customer, within) in [(ana, VISIT_WITHIN), (brief, HOUR), (dialled, VISIT_WITHIN)] {
-        let (seen, now) = (world.peer(customer, shop), world.wall(customer));
+        let seen = world.peer(customer, shop);
+        let now = world.wall(customer);
         assert!(!seen.online && seen.last_problem.is_none(), "{seen:?}");
         assert!(
             (now.after(within / 3)..=now.after(within)).contains(&seen.next_visit.unwrap()),
@@ -152,10 +154,8 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
 
     // Those who compare the words of a pairing hold connections too, and room is made for them.
     for number in 0..100 {
-        let (newcomer, (_, text)) = (
-            world.person_behind_nat(&format!("new {number}")),
-            world.invitation(shop),
-        );
+        let newcomer = world.person_behind_nat(&format!("new {number}"));
+        let (_, text) = world.invitation(shop);
         world.accepted(newcomer, &text);
     }
     world.settle();

@@ -99,7 +99,8 @@ fn keys_of(world: &World, node: NodeId) -> Vec<[u8; 32]> {
 
 /// Lets time pass while a node reads these files as its daemon would. Returns how often it did.
 fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> usize {
-    let (mut left, mut count) = (span, 0);
+    let mut left = span;
+    let mut count = 0;
     while !left.is_zero() {
         match world.would_answer(node, Due).unwrap() {
             Some(look) if look.wait.is_zero() => {
@@ -213,7 +214,8 @@ fn one_key_serves_all_customers_of_a_restore() {
 fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
     for replays in [false, true] {
         let (mut world, alice, shop) = proven(5_402);
-        let (stolen, thief) = (backup(&world, shop), world.vendor("thief"));
+        let stolen = backup(&world, shop);
+        let thief = world.vendor("thief");
         world.stop(shop);
         world.stop(thief);
         world.restore(shop, stolen.clone());
@@ -237,7 +239,8 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         world.stop(alice);
         world.put_back(shop, backup(&world, shop));
         world.run_for(A_WHILE);
-        let (files, stolen) = ([(SITE, keys_of(&world, shop))], backup(&world, shop));
+        let files = [(SITE, keys_of(&world, shop))];
+        let stolen = backup(&world, shop);
         let thief = world.vendor("thief");
         world.stop(shop);
         world.stop(thief);

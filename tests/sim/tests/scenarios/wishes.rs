@@ -172,10 +172,8 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         world.done(ana, wishes::Show(wish.short())).state,
         WishState::Published
     );
-    let (at_volt, at_watt) = (
-        open_at(&mut world, volt).remove(0),
-        open_at(&mut world, watt),
-    );
+    let at_volt = open_at(&mut world, volt).remove(0);
+    let at_watt = open_at(&mut world, watt);
     assert_eq!(
         (
             at_volt.need.says.as_str(),
@@ -844,13 +842,13 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     );
     assert!(chosen_by(&mut world, volt, hers).is_empty());
 
-    let (area, terms) = (
-        Area::parse("FR").unwrap(),
-        vec![Ready::named("no-sharing").unwrap().clause()],
-    );
+    let area = Area::parse("FR").unwrap();
+    let terms = vec![Ready::named("no-sharing").unwrap().clause()];
     let before = world.peer(volt, eve).mine_seq;
     for id in 0..60 {
-        let (area, terms, category) = (area.clone(), terms.clone(), Category::Energy);
+        let area = area.clone();
+        let terms = terms.clone();
+        let category = Category::Energy;
         let body = Wished {
             wish: [id; 16].into(),
             category,

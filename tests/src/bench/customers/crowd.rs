@@ -57,7 +57,8 @@ impl Default for Crowd {
         let (all, events) = mpsc::channel();
         let start = |number| {
             let _there = runtime.enter();
-            let ((its, mut received), all) = (tokio::sync::mpsc::channel(4_096), all.clone());
+            let (its, mut received) = tokio::sync::mpsc::channel(4_096);
+            let all = all.clone();
             runtime.spawn(async move {
                 while let Some(event) = received.recv().await {
                     // The crowd may be gone.
@@ -272,9 +273,8 @@ impl Crowd {
 
     /// Performs an effect, or returns the command with which the network does.
     fn perform(&mut self, customer: usize, effect: Effect) -> Option<NetworkCommand> {
-        let (node, tagged) = (&mut self.nodes[customer], |id: OutboundId| {
-            OutboundId(((customer as u64) << CUSTOMER_SHIFT) | id.0)
-        });
+        let node = &mut self.nodes[customer];
+        let tagged = |id: OutboundId| OutboundId(((customer as u64) << CUSTOMER_SHIFT) | id.0);
         Some(match effect {
             Effect::Dial {
                 outbound_id,

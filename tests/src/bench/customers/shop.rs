@@ -86,7 +86,9 @@ impl Shop {
 
     /// So many new customers pair at the same time, and lend five fields each.
     pub fn join(&mut self, count: usize) -> Result<(), String> {
-        let (api, mut invited, mut lent) = (self.node.api(), Vec::new(), Vec::new());
+        let api = self.node.api();
+        let mut invited = Vec::new();
+        let mut lent = Vec::new();
         for number in self.count()..self.count() + count {
             let customer = self.crowd.add(NAMES[number % NAMES.len()]);
             let invitation = post(&api, "/v1/invitations", &json!({}))?;
@@ -127,7 +129,8 @@ impl Shop {
             );
             lent.push((customer, text(&ours["peer"])));
         }
-        let (first, mut tickets) = (self.count(), Vec::new());
+        let first = self.count();
+        let mut tickets = Vec::new();
         for (customer, petname) in lent {
             self.wait_for(customer, "is paired", |shop| {
                 shop.state == PeerState::Paired
@@ -240,7 +243,8 @@ impl Shop {
 
     /// The shop writes an invoice about a customer, and gives it.
     pub fn give_invoice(&mut self, customer: usize) -> Result<(), String> {
-        let (api, id) = (self.node.api(), self.id_of(customer)?);
+        let api = self.node.api();
+        let id = self.id_of(customer)?;
         let total = format!("invoice/{customer}/number");
         let giving = thread::spawn(move || {
             post(

@@ -40,8 +40,10 @@ pub(super) async fn run(wishes: u32) {
                 .expect("three links are allowed");
         }
     }
-    let (began, posted) = (Instant::now(), Arc::<AtomicU32>::default());
-    let (mut posters, mut readers) = (JoinSet::new(), JoinSet::new());
+    let began = Instant::now();
+    let posted = Arc::<AtomicU32>::default();
+    let mut posters = JoinSet::new();
+    let mut readers = JoinSet::new();
     for (first, place) in (0..).zip(&places) {
         posters.spawn(post(
             place.clone(),
@@ -59,7 +61,8 @@ pub(super) async fn run(wishes: u32) {
         markets[index] = places[index].start();
     }
     posters.join_all().await;
-    let (all_posted, boards) = (began.elapsed(), readers.join_all().await);
+    let all_posted = began.elapsed();
+    let boards = readers.join_all().await;
     let missing: usize = boards
         .iter()
         .map(|board| wishes as usize - board.len())
@@ -69,10 +72,8 @@ pub(super) async fn run(wishes: u32) {
         .flat_map(HashMap::values)
         .filter(|times| **times > 1)
         .count();
-    let (later, verdict) = (
-        began.elapsed() - all_posted,
-        measure::verdict(&[((missing + repeated) as f64, 0.0)]),
-    );
+    let later = began.elapsed() - all_posted;
+    let verdict = measure::verdict(&[((missing + repeated) as f64, 0.0)]);
     let said = format_args!(
         "{wishes} posted in {all_posted:.1?}; {later:.1?} later {missing} missing and {repeated} repeated: {verdict}"
     );
@@ -100,7 +101,8 @@ async fn post(place: Place, mut numbers: Vec<u32>, posted: Arc<AtomicU32>) {
 
 /// How often a board gave each id to a reader who kept its cursor.
 async fn follow(place: Place, wishes: usize, began: Instant) -> HashMap<Value, u32> {
-    let (mut seen, mut after) = (HashMap::new(), Value::Null);
+    let mut seen = HashMap::new();
+    let mut after = Value::Null;
     while seen.len() < wishes && began.elapsed() < GIVE_UP {
         let page = async { Caller::to(&place.address).await?.board(&after).await }
             .await

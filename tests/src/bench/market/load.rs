@@ -35,7 +35,8 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
     );
     let dir = Dir::new();
     let place = Place::several(&dir, 1).remove(0);
-    let (market, mut waiters) = (place.start(), JoinSet::new());
+    let market = place.start();
+    let mut waiters = JoinSet::new();
     for number in WAITING..WAITING + waiting {
         let mut caller = Caller::to(&place.address)
             .await
@@ -50,7 +51,9 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
             {}
         });
     }
-    let (began, mut writers, mut readers) = (Instant::now(), JoinSet::new(), JoinSet::new());
+    let began = Instant::now();
+    let mut writers = JoinSet::new();
+    let mut readers = JoinSet::new();
     for writer in 0..WRITERS {
         writers.spawn(write(place.clone(), writer, seconds));
     }
@@ -84,7 +87,8 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
         // The callers keep a pace, so a market that keeps up ends with their last call.
         let rate = spans.len() as f64 / elapsed.max(seconds.into());
         let verdict = measure::verdict(&[(0.99 * goal, rate)]);
-        let (middle, slow) = (spans[spans.len() / 2], spans[spans.len() * 99 / 100]);
+        let middle = spans[spans.len() / 2];
+        let slow = spans[spans.len() * 99 / 100];
         let said = format_args!(
             "{rate:.0} a second, median {middle:.1?}, 99 in 100 within {slow:.1?}; goal {goal}: {verdict}"
         );
@@ -110,7 +114,8 @@ async fn took(callers: JoinSet<io::Result<Vec<Duration>>>) -> Vec<Duration> {
 }
 
 async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Duration>> {
-    let (mut caller, mut spans) = (Caller::to(&place.address).await?, Vec::new());
+    let mut caller = Caller::to(&place.address).await?;
+    let mut spans = Vec::new();
     let mut pace = interval(Duration::from_secs(1) / (1 + QUOTES));
     for number in (0..seconds).map(|second| second * WRITERS + writer) {
         let wish = wish(number, &place.url);
@@ -132,15 +137,15 @@ async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Durati
 /// Follows the board once a second, and otherwise the boxes of the wishes so far, so that new
 /// quotes are delivered.
 async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duration>> {
-    let (mut caller, mut spans) = (Caller::to(&place.address).await?, Vec::new());
-    let (mut pace, mut board, mut cursors) = (
-        interval(Duration::from_secs(1) / READS_A_SECOND),
-        Value::Null,
-        HashMap::new(),
-    );
+    let mut caller = Caller::to(&place.address).await?;
+    let mut spans = Vec::new();
+    let mut pace = interval(Duration::from_secs(1) / READS_A_SECOND);
+    let mut board = Value::Null;
+    let mut cursors = HashMap::new();
     for call in 0..seconds * READS_A_SECOND {
         pace.tick().await;
-        let (began, wishes) = (Instant::now(), call / READS_A_SECOND * WRITERS);
+        let began = Instant::now();
+        let wishes = call / READS_A_SECOND * WRITERS;
         if call % READS_A_SECOND == reader % READS_A_SECOND {
             board = caller.board(&board).await?["next"].take();
         } else {

@@ -33,11 +33,9 @@ const CHANGES: usize = 600;
 const WRITER: &str = "00000000-0000-0000-0000-000000000001";
 
 pub(super) fn measure(company: &Company) {
-    let (mut original, dir, (told, commits)) = (
-        prepared::with_records(RECORDS, 20),
-        Dir::new(),
-        mpsc::channel(),
-    );
+    let mut original = prepared::with_records(RECORDS, 20);
+    let dir = Dir::new();
+    let (told, commits) = mpsc::channel();
     prepared::lend_column(&mut original);
     let shard = company.shard();
     for number in [0, 1] {
@@ -63,7 +61,9 @@ pub(super) fn measure(company: &Company) {
         plain.commit(&batch);
     }
 
-    let (mut series, mut engine, mut statements) = (Series::default(), Vec::new(), Vec::new());
+    let mut series = Series::default();
+    let mut engine = Vec::new();
+    let mut statements = Vec::new();
     for number in 0..CHANGES {
         let field = path(&format!("{}/amount", prepared::record(number)));
         let [figure, mut twin] = pairs.each_mut().map(|pair| {
@@ -85,9 +85,11 @@ pub(super) fn measure(company: &Company) {
         engine.push(twin.as_secs_f64());
         statements.push(sent.as_secs_f64());
     }
-    let (engine, statement) = (Spread::of(engine).median, Spread::of(statements).median);
+    let engine = Spread::of(engine).median;
+    let statement = Spread::of(statements).median;
     let most = 1.5 * statement + engine;
-    let (met, most) = (verdict(&[(series.figure().median, most)]), Seconds(most));
+    let met = verdict(&[(series.figure().median, most)]);
+    let most = Seconds(most);
     let goal = format!(
         "goal 1.5 x {} + {} = {most}: {met}",
         Seconds(statement),
@@ -189,7 +191,9 @@ impl Plain {
                 .filter(|(_, value)| value.is_none())
                 .map(|(key, _)| key),
         );
-        let (no_bytes, no_text, began) = (None::<&[u8]>, None::<&str>, Instant::now());
+        let no_bytes = None::<&[u8]>;
+        let no_text = None::<&str>;
+        let began = Instant::now();
         self.position += 1;
         let sent = self.runtime.block_on(self.client.query_one(
             &self.statement,

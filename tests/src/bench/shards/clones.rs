@@ -90,14 +90,16 @@ pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
 }
 
 fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), StoreFault> {
-    let (rows, mut rng) = (store.scan(&[], None, usize::MAX)?, UnwrapErr(SysRng));
+    let rows = store.scan(&[], None, usize::MAX)?;
+    let mut rng = UnwrapErr(SysRng);
     let now = Now {
         wall: allod_formats::time_text::now(),
         running: Duration::ZERO,
     };
     let originals = originals(&Tx::new(&*store, vault, &mut rng, now), vault, &rows)?;
     // A clone's rows depend on no stored row but the feed's head, so the database is not asked.
-    let (nothing, mut meta) = (MemoryStore::new(), Batch::new());
+    let nothing = MemoryStore::new();
+    let mut meta = Batch::new();
     let keep_meta = |key: &[u8], value: &[u8], meta: &mut Batch| {
         if Table::of(key) == Some(Table::Meta) {
             meta.put(key.to_vec(), value.to_vec());
@@ -123,13 +125,12 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
 }
 
 fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>, StoreFault> {
-    let (mut all, mut owners) = (Vec::new(), BTreeMap::new());
+    let mut all = Vec::new();
+    let mut owners = BTreeMap::new();
     for peer in Relationship::all(tx)? {
-        let (id, grant, keys) = (
-            peer.id,
-            Grant::open_with(tx, peer.id)?[0].id,
-            &peer.key_sets[0],
-        );
+        let id = peer.id;
+        let grant = Grant::open_with(tx, peer.id)?[0].id;
+        let keys = &peer.key_sets[0];
         let hint = Key::hint_key(id);
         let (_, hint) = open_row(
             vault,
@@ -182,10 +183,8 @@ impl Original {
             tx.rng.fill_bytes(&mut id[..15]);
             id
         };
-        let (id, shown) = (
-            RelationshipId::from(fresh(self.id.into())),
-            GrantId::from(fresh(self.grant.into())),
-        );
+        let id = RelationshipId::from(fresh(self.id.into()));
+        let shown = GrantId::from(fresh(self.grant.into()));
         let mut changes = Vec::from(self.unique.map(|old| (old, fresh(old))));
         changes.extend(
             self.scoped
@@ -207,7 +206,8 @@ impl Original {
                 Sealing::Padded => Padding::Padme,
                 Sealing::Tight => Padding::None,
             };
-            let (bucket, plain) = (vault.bucket(key.bucket()), changed(plain, &changes));
+            let bucket = vault.bucket(key.bucket());
+            let plain = changed(plain, &changes);
             let generation = bucket.generation().to_le_bytes();
             let stored = seal_behind(
                 &generation,
@@ -220,10 +220,8 @@ impl Original {
             );
             tx.put_raw(&key, stored);
         }
-        let (mut peer, grant) = (
-            Relationship::load(tx, id)?,
-            Grant::open_with(tx, id)?.remove(0),
-        );
+        let mut peer = Relationship::load(tx, id)?;
+        let grant = Grant::open_with(tx, id)?.remove(0);
         peer.petname = format!("{} {clone}", peer.their_profile.name);
         tx.put(&Key::petname(tx.petname_tag(&peer.petname)), &PeerRef(id));
         tx.put(&Key::relationship(id), &peer);

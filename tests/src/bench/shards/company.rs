@@ -151,10 +151,13 @@ impl Company {
                 .filter_map(|node| processor_time(*node))
                 .sum::<f64>()
         };
-        let (counts, servers) = (self.statements(), self.servers());
-        let (before, began) = (of_nodes(), Instant::now());
+        let counts = self.statements();
+        let servers = self.servers();
+        let before = of_nodes();
+        let began = Instant::now();
         work()?;
-        let (elapsed, nodes) = (began.elapsed().as_secs_f64(), of_nodes() - before);
+        let elapsed = began.elapsed().as_secs_f64();
+        let nodes = of_nodes() - before;
         let database = self
             .servers()
             .iter()

@@ -62,7 +62,8 @@ pub(super) fn measure(
     }
     sizes(company);
     let mut shop = Shop::of(company.join("0"));
-    let (key, gateway) = (company.key(&shop.node), gateway_of(&shop.node));
+    let key = company.key(&shop.node);
+    let gateway = gateway_of(&shop.node);
     let listed = gateway.get(&key, &format!("/v1/people?customer={}", clones::number(7)));
     let person = listed["items"][0]["person"]
         .as_str()
@@ -109,7 +110,8 @@ fn say_spent(heading: &str, spent: Spent, count: usize) {
         spent.wal_bytes / 1_000.0,
     ];
     let [node, database, reads, commits, wal] = all.map(|all| all / count as f64);
-    let (node, database) = (Seconds(node), Seconds(database));
+    let node = Seconds(node);
+    let database = Seconds(database);
     say(
         heading,
         &format!(
@@ -172,7 +174,8 @@ impl Large<'_> {
         work: impl FnOnce() -> Result<(), String> + Send,
     ) -> Result<Seconds, String> {
         thread::scope(|scope| {
-            let (working, mut longest) = (scope.spawn(work), Duration::ZERO);
+            let working = scope.spawn(work);
+            let mut longest = Duration::ZERO;
             while !working.is_finished() {
                 let began = Instant::now();
                 self.is_served()
@@ -217,7 +220,8 @@ impl Large<'_> {
         let mut spent = self.spent(|large| {
             let began = Instant::now();
             large.shop.node.must_start();
-            let (api, mut counted) = (large.shop.node.api().within(LONGEST_WORK), None);
+            let api = large.shop.node.api().within(LONGEST_WORK);
+            let mut counted = None;
             let page = thread::scope(|scope| {
                 let page = scope.spawn(|| first_screens(&api, began));
                 large.serves("start", began, 5.0)?;
@@ -247,7 +251,8 @@ impl Large<'_> {
                     .then_some(())
                     .ok_or(format!("it counts {counts:?}"))
             })?;
-            let (counted, filled) = (counted.expect("it has answered"), since(began));
+            let counted = counted.expect("it has answered");
+            let filled = since(began);
             say(
                 "start, in full",
                 &format!("status after {counted}, all read after {filled}; longest read {longest}"),
@@ -267,7 +272,9 @@ impl Large<'_> {
                 .then_some(())
                 .ok_or("no read".into())
         })?;
-        let (reads, commits, took) = (cached.reads, cached.commits, Seconds(cached.elapsed));
+        let reads = cached.reads;
+        let commits = cached.commits;
+        let took = Seconds(cached.elapsed);
         let met = verdict(&[(reads, 0.0)]);
         let said = format!(
             "{reads} statements read; {commits} commits with the heartbeats of {took}  goal 0: {met}"
@@ -327,10 +334,8 @@ impl Large<'_> {
 
     fn mirror(&mut self) -> Result<(), String> {
         fill(&mut self.shop, CONNECTED)?;
-        let (api, database) = (
-            self.shop.node.api().within(LONGEST_WORK),
-            &self.company.postgres,
-        );
+        let api = self.shop.node.api().within(LONGEST_WORK);
+        let database = &self.company.postgres;
         for heading in ["first fill", "later fill"] {
             let longest = self.longest_wait(|| {
                 mirror::fills(&api, database, "SHARDS mirror,", "", &[(heading, 1)]);
@@ -358,7 +363,8 @@ impl Large<'_> {
             &["log"],
             &["log", "--verify"],
         ];
-        let (company, home) = (self.company, self.shop.node.home.clone());
+        let company = self.company;
+        let home = self.shop.node.home.clone();
         for (place, words) in commands.into_iter().enumerate() {
             let share = REVOKING.len() / commands.len();
             let mut customers = REVOKING.skip(place * share).take(share);
@@ -368,7 +374,9 @@ impl Large<'_> {
                 .stdout(Stdio::null())
                 .spawn()
                 .map_err(|error| error.to_string())?;
-            let (began, mut longest, mut count) = (Instant::now(), 0.0_f64, 0);
+            let began = Instant::now();
+            let mut longest = 0.0_f64;
+            let mut count = 0;
             let ended = loop {
                 // The pauses grow, so that there are customers left for all of a long command.
                 if began.elapsed() >= LOOK_EVERY * count * count
@@ -376,7 +384,8 @@ impl Large<'_> {
                 {
                     let asked = Instant::now();
                     self.shop.revoke(customer)?;
-                    (longest, count) = (longest.max(since(asked).0), count + 1);
+                    longest = longest.max(since(asked).0);
+                    count = count + 1;
                 }
                 self.shop.crowd.run_for(LOOK_EVERY / 2);
                 if let Some(ended) = child.try_wait().map_err(|error| error.to_string())? {
@@ -388,7 +397,9 @@ impl Large<'_> {
                 .success()
                 .then_some(())
                 .ok_or(format!("{name} has failed"))?;
-            let (took, met, longest) = (since(began), verdict(&[(longest, 1.0)]), Seconds(longest));
+            let took = since(began);
+            let met = verdict(&[(longest, 1.0)]);
+            let longest = Seconds(longest);
             say(
                 &format!("revoking during {name}"),
                 &format!("{longest} of {count}, in {took}  goal 1 s: {met}"),

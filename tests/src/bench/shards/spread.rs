@@ -18,8 +18,10 @@ const IDLE: Duration = Duration::from_secs(4);
 type Round<'a> = &'a dyn Fn(&mut Shop) -> Result<(), String>;
 
 pub(super) fn measure(small: &Company, large: &Company) -> Result<(), String> {
-    let (one, four) = (cost(small, 1)?, cost(large, 4)?);
-    let (ratio, database) = (four.0 / one.0, four.1 / one.1);
+    let one = cost(small, 1)?;
+    let four = cost(large, 4)?;
+    let ratio = four.0 / one.0;
+    let database = four.1 / one.1;
     let met = verdict(&[((ratio - 1.0).abs(), 0.2)]);
     let said = format!("nodes {ratio:.2}, database {database:.2}  goal 0.8 to 1.2: {met}");
     line(
@@ -34,7 +36,8 @@ pub(super) fn measure(small: &Company, large: &Company) -> Result<(), String> {
 /// when idle.
 fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
     let mut shops = vec![Shop::of(company.first())];
-    let (key, gateway) = (company.key(&shops[0].node), gateway_of(&shops[0].node));
+    let key = company.key(&shops[0].node);
+    let gateway = gateway_of(&shops[0].node);
     shops.extend((1..shards).map(|_| Shop::of(company.join("new"))));
     let nodes = Vec::from_iter(shops.iter().filter_map(|shop| shop.node.process()));
     let rest = || {
@@ -43,11 +46,9 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
     };
     // The nodes learn of each other and of the key meanwhile.
     rest()?;
-    let (idle, each, mut cursor) = (
-        company.spent(&nodes, rest)?,
-        CUSTOMERS / shards,
-        String::new(),
-    );
+    let idle = company.spent(&nodes, rest)?;
+    let each = CUSTOMERS / shards;
+    let mut cursor = String::new();
     let rounds: [Round<'_>; 3] = [
         &|shop| fill(shop, each),
         &|shop| (0..each).try_for_each(|customer| shop.change(customer..customer + 1)),
@@ -69,7 +70,8 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
     let net = |of: fn(&Spent) -> f64| {
         (of(&busy) - of(&idle) / idle.elapsed * busy.elapsed) / CUSTOMERS as f64
     };
-    let (nodes, database) = (net(|spent| spent.nodes), net(|spent| spent.database));
+    let nodes = net(|spent| spent.nodes);
+    let database = net(|spent| spent.database);
     let [idle_node, idle_database] =
         [idle.nodes, idle.database].map(|time| time / idle.elapsed / shards as f64);
     let said = format!(

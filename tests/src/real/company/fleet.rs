@@ -42,10 +42,8 @@ impl Fleet {
         for shard in 0..SHARDS {
             let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
             for (place, letter) in places.iter().zip(["a", "b"]) {
-                let (name, address) = (
-                    format!("shop-{shard}{letter}"),
-                    format!("127.0.0.1:{}", free_port()),
-                );
+                let name = format!("shop-{shard}{letter}");
+                let address = format!("127.0.0.1:{}", free_port());
                 let mut node = Node::new(exe, &dir.join(&name), &name, vec![place.clone()]);
                 let words = [
                     "--standby",

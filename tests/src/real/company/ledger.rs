@@ -58,12 +58,11 @@ impl Ledger {
     /// Judges a gateway's answer, and notes it. `before` is this ledger as it was when the call
     /// began.
     pub fn note_answer(&mut self, before: &Self, texts: &BTreeSet<String>) -> Findings {
-        let (mut findings, mut known) = (Findings::new(), 0);
+        let mut findings = Findings::new();
+        let mut known = 0;
         for number in 0..self.loans.len() {
-            let (version, name) = (
-                self.version_among(number, texts),
-                format!("c{}-l{number}", self.customer),
-            );
+            let version = self.version_among(number, texts);
+            let name = format!("c{}-l{number}", self.customer);
             let (stage, shown) = before
                 .loans
                 .get(number)

@@ -47,7 +47,8 @@ impl Scene<'_> {
     }
 
     fn update_shard(&self, fleet: &mut Fleet, shard: usize, exe: &Path) -> Result<(), String> {
-        let (witness, writer) = (&self.customers[shard], fleet.writer(shard)?);
+        let witness = &self.customers[shard];
+        let writer = fleet.writer(shard)?;
         fleet.stop(writer ^ 1)?;
         fleet.start_as(writer ^ 1, exe)?;
         if fleet.writer(shard)? != writer {

@@ -103,12 +103,12 @@ fn at(times: &[Duration], percent: usize) -> f64 {
 
 impl Honest {
     pub(in super::super) fn begin(alice: &Api, shop: &Api, alice_at_shop: &str) -> Self {
-        let (seen, stop) = (
-            Arc::new(Mutex::new(Times::default())),
-            Arc::new(AtomicBool::new(false)),
-        );
+        let seen = Arc::new(Mutex::new(Times::default()));
+        let stop = Arc::new(AtomicBool::new(false));
         let calls = {
-            let (shop, seen, stop) = (shop.clone(), Arc::clone(&seen), Arc::clone(&stop));
+            let shop = shop.clone();
+            let seen = Arc::clone(&seen);
+            let stop = Arc::clone(&stop);
             thread::spawn(move || {
                 let mut findings = Findings::new();
                 while !stop.load(Relaxed) {
@@ -134,8 +134,11 @@ impl Honest {
             })
         };
         let deliveries = {
-            let (alice, shop, name) = (alice.clone(), shop.clone(), alice_at_shop.to_owned());
-            let (seen, stop) = (Arc::clone(&seen), Arc::clone(&stop));
+            let alice = alice.clone();
+            let shop = shop.clone();
+            let name = alice_at_shop.to_owned();
+            let seen = Arc::clone(&seen);
+            let stop = Arc::clone(&stop);
             thread::spawn(move || deliver(&alice, &shop, &name, &seen, &stop))
         };
         Self {
@@ -230,11 +233,10 @@ pub(in super::super) struct Watch {
 
 impl Watch {
     pub(in super::super) fn begin(process: u32) -> Self {
-        let (most, stop) = (
-            Arc::new(AtomicU64::new(0)),
-            Arc::new(AtomicBool::new(false)),
-        );
-        let (highest, stopped) = (Arc::clone(&most), Arc::clone(&stop));
+        let most = Arc::new(AtomicU64::new(0));
+        let stop = Arc::new(AtomicBool::new(false));
+        let highest = Arc::clone(&most);
+        let stopped = Arc::clone(&stop);
         thread::spawn(move || {
             while !stopped.load(Relaxed) {
                 highest.fetch_max(resident_bytes(process), Relaxed);

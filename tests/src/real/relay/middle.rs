@@ -446,7 +446,9 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
     let (told, mut events) = mpsc::channel(512);
     let network = allod_network::start(NetworkConfig::default(), told)
         .expect("a network that only dials starts");
-    let (mut said, mut last, mut failures) = (0, 0, 0);
+    let mut said = 0;
+    let mut last = 0;
+    let mut failures = 0;
     while said < count && failures < 200 {
         last += 1;
         let dial = OutboundId(last);

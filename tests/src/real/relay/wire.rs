@@ -128,7 +128,8 @@ impl Wire {
             socket.set_reuseport(true)?;
             socket.bind(*listen)?;
             let listener = socket.listen(1_024)?;
-            let (tapped, node) = (Arc::clone(tapped), *node);
+            let tapped = Arc::clone(tapped);
+            let node = *node;
             tasks.push(tokio::spawn(async move {
                 while let Ok((stream, _)) = listener.accept().await {
                     tapped.connections.fetch_add(1, Relaxed);
@@ -229,7 +230,8 @@ async fn one_way(
 /// Replays that many pieces over new connections, each recording from its beginning, most of them
 /// altered.
 pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count: u64) {
-    let (mut said, mut failures) = (0, 0);
+    let mut said = 0;
+    let mut failures = 0;
     while said < count && failures < 1_000 {
         let Some(recording) = tapped
             .recording(&mut rng)
@@ -253,7 +255,8 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
         match rng.below(4) {
             0 => {}
             1 if pieces.len() > 2 => {
-                let (one, two) = (rng.index(pieces.len()), rng.index(pieces.len()));
+                let one = rng.index(pieces.len());
+                let two = rng.index(pieces.len());
                 pieces.swap(one, two);
             }
             _ => {

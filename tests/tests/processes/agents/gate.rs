@@ -102,11 +102,9 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
         "passphrase",
     ];
     let world = World::new(Engine::Sled);
-    let (ana, shop, desktop) = (
-        ana(&world),
-        world.vendor("Shop"),
-        Desktop::new(&world, "desktop"),
-    );
+    let ana = ana(&world);
+    let shop = world.vendor("Shop");
+    let desktop = Desktop::new(&world, "desktop");
     pair(&shop, &ana);
     let document = request(&ana, "GET", "/v1/openapi.json", "").json();
     add(&ana, "Max");
@@ -154,7 +152,8 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
     }
     assert!(unasked.is_empty(), "{unasked:#?}");
 
-    let (ask, mut open) = (max.ask(&[CITY]), Vec::new());
+    let ask = max.ask(&[CITY]);
+    let mut open = Vec::new();
     for (route, methods) in document["paths"].as_object().unwrap() {
         let path = route
             .replace("{id}", &ask)
@@ -212,7 +211,8 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
 fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphrase() {
     let world = World::new(Engine::Sled);
     let ana = ana(&world);
-    let (mut before, mut stream) = (page(&ana), connect(&ana));
+    let mut before = page(&ana);
+    let mut stream = connect(&ana);
     let sees = |page: &mut allod_harness::http::Http| {
         page.get("/settings/everything").body.contains("Secret")
     };
@@ -226,7 +226,8 @@ fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphr
         &json!({ "items": [{ "path": CITY, "text": "SecretTown" }] }),
     );
 
-    let (mut hers, mut its) = (page(&ana), page(&ana));
+    let mut hers = page(&ana);
+    let mut its = page(&ana);
     hers.submit("/open", "/open", &format!("pass={PASSPHRASE}"));
     its.submit("/open", "/open", "pass=guess");
     assert_eq!(
@@ -245,11 +246,10 @@ fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphr
 fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
     let world = World::new(Engine::Sled);
     let ana = ana(&world);
-    let (mut page, link) = (page(&ana), ana.does("open"));
-    let (host, screen) = (
-        link["url"].as_str().unwrap().split('/').nth(2).unwrap(),
-        page.get("/settings").body,
-    );
+    let mut page = page(&ana);
+    let link = ana.does("open");
+    let host = link["url"].as_str().unwrap().split('/').nth(2).unwrap();
+    let screen = page.get("/settings").body;
     let token = screen
         .split_once("token=")
         .unwrap()
@@ -282,11 +282,9 @@ fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
 #[test]
 fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
     let world = World::new(Engine::Sled);
-    let (mut ana, mut other, file) = (
-        ana(&world),
-        world.nowhere("Other"),
-        world.place().join("its"),
-    );
+    let mut ana = ana(&world);
+    let mut other = world.nowhere("Other");
+    let file = world.place().join("its");
     fs::write(&file, "its own words").unwrap();
     other.init(&["--passphrase-file", file.to_str().unwrap()]);
     let socket = std::path::PathBuf::from(add(&ana, "Max")["socket"].as_str().unwrap());
@@ -323,10 +321,8 @@ fn a_passphrase_that_is_missing_in_a_file_or_in_the_keyring_allows_no_assistant(
     let world = World::new(Engine::Sled);
     let why = |node: &Node| node.refused("agent add Eve --runs-at here").message;
     assert!(why(&world.person("Ben")).contains("Choose a passphrase"));
-    let (mut ana, file) = (
-        ana(&world),
-        world.place().join("passphrase").display().to_string(),
-    );
+    let mut ana = ana(&world);
+    let file = world.place().join("passphrase").display().to_string();
     assert!(why(&ana).contains("need to enter"));
     ana.does(&format!("unlock --passphrase-file {file}"));
     assert!(why(&ana).contains("from a file"));

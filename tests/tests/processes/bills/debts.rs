@@ -48,7 +48,8 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
         invoice(seller, number, total, [day(on), day(on + 20)], "")
     };
     for month in 0..12 {
-        let (on, number) = (-355 + 30 * month, format!("M-2{month:04}"));
+        let on = -355 + 30 * month;
+        let number = format!("M-2{month:04}");
         let phone = bill("Ondelle", &number, "29.90", on);
         sends(on, "ondelle.example", &[&phone.plain_pdf(), &phone.cii()]);
         if ![4, 11].contains(&month) {
@@ -271,7 +272,8 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
 #[test]
 fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
     let world = World::new(Engine::Sled);
-    let (ana, file) = (world.person("ana"), world.place().join("download.csv"));
+    let ana = world.person("ana");
+    let file = world.place().join("download.csv");
     let import = |kwh: &str, more: &str| {
         let row = |hour| format!("{kwh},2026-02-09T1{hour}:00:00Z,2026-02-09T1{hour}:30:00Z\n");
         fs::write(
@@ -323,10 +325,8 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
 fn a_stranger_who_sends_a_file_first_does_not_take_it_from_its_company() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
-    let (ana, file) = (
-        world.person("ana"),
-        invoice("Ondelle", "F-1", "30.00", [day(-1), day(9)], "").cii(),
-    );
+    let ana = world.person("ana");
+    let file = invoice("Ondelle", "F-1", "30.00", [day(-1), day(9)], "").cii();
     let mails =
         ["none", "pass", "pass"].map(|dmarc| mail("Ondelle", "ondelle.example", dmarc, &file));
     server.put_many(ANA, "INBOX", &mails);

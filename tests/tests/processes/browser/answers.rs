@@ -52,11 +52,9 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
-    let (shop, camille, ben) = (
-        world.vendor("shop"),
-        world.person("Camille"),
-        world.person("Ben"),
-    );
+    let shop = world.vendor("shop");
+    let camille = world.person("Camille");
+    let ben = world.person("Ben");
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
     browser.go("/import");
     browser.choose(file(&world, "list.csv", LIST).as_ref());

@@ -37,7 +37,8 @@ fn story(habits: u8) {
     let world = World::new(Engine::Sled);
     require_tools(&["faketime"]);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
-    (browser.audits, browser.habits.keyboard) = (true, false);
+    browser.audits = true;
+    browser.habits.keyboard = false;
     let [ana, lumen, brise] =
         [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
@@ -107,10 +108,8 @@ impl Visit {
         });
         bring_statement(world, ana, &paid.collect::<String>());
         let first = parse_rfc3339("2030-09-23T00:00:00Z").unwrap();
-        let (at, mut used) = (
-            |hour| rfc3339(first.after(std::time::Duration::from_hours(hour))),
-            String::new(),
-        );
+        let at = |hour| rfc3339(first.after(std::time::Duration::from_hours(hour)));
+        let mut used = String::new();
         for hour in 0..100 * 24 {
             let kwh = if (6..22).contains(&(hour % 24)) {
                 "0.2"
@@ -205,7 +204,8 @@ impl Visit {
     }
 
     fn ask(&self) {
-        let (browser, lumen) = (&self.browser, &self.lumen);
+        let browser = &self.browser;
+        let lumen = &self.lumen;
         browser.follow("a[href$='tell']");
         browser.fill("#other", "Tilleul");
         self.step(SUBMIT, "wish-letter");
@@ -296,14 +296,13 @@ impl Visit {
     }
 
     fn publish(&self) {
-        let (browser, home) = (&self.browser, self.browser.run("return location.pathname"));
+        let browser = &self.browser;
+        let home = self.browser.run("return location.pathname");
         self.step("a[href$='public=yes']", "wish-no-market");
         browser.find("a[href='/settings/markets']");
         let port = allod_harness::free_port();
-        let (url, listen) = (
-            format!("http://127.0.0.1:{port}"),
-            format!("127.0.0.1:{port}"),
-        );
+        let url = format!("http://127.0.0.1:{port}");
+        let listen = format!("127.0.0.1:{port}");
         let serve = [
             "market", "serve", "--json", "--url", &url, "--listen", &listen,
         ];
@@ -337,7 +336,8 @@ impl Visit {
     }
 
     fn choose(&self) {
-        let (browser, lumen) = (&self.browser, &self.lumen);
+        let browser = &self.browser;
+        let lumen = &self.lumen;
         self.step("a[href*=choose]", "offer-missing");
         browser.fill("[name$=phone]", "06 39 98 12 34");
         self.step("form[action*=again] button", "offer-choose");

@@ -13,8 +13,10 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
     for habits in [RUNS[0], RUNS[1]] {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
-        let (ana, shop) = (world.person("Ana"), world.vendor("Cave"));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let ana = world.person("Ana");
+        let shop = world.vendor("Cave");
         pair(&shop, &ana);
         ana.does("set contact/me/birthday=1984-03-17 contact/me/postcode=69003 contact/me/country=France");
         let [counter, home] = [&shop, &ana].map(|node| {

@@ -12,7 +12,8 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
+        browser.audits = true;
+        browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
         ana.environment.extend(
             browser

@@ -14,7 +14,8 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
+        browser.audits = true;
+        browser.habits.keyboard = false;
         let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
             node.environment.extend(
@@ -52,10 +53,8 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.look("code");
         browser.follow("main a.button[href^='/code/q-']");
         browser.look("code-sheet");
-        let (text, picture) = (
-            browser.texts(".letter .code").remove(0),
-            world.place().join("sheet.jpg"),
-        );
+        let text = browser.texts(".letter .code").remove(0);
+        let picture = world.place().join("sheet.jpg");
         browser.run("document.querySelector('.qr').scrollIntoView({ block: 'center' })");
         browser.photograph(&picture);
 

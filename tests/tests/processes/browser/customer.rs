@@ -42,8 +42,10 @@ fn two_pages_alone_reach_a_loan_an_invoice_and_an_unasked_loan() {
 
 impl Story {
     fn begin(world: &World, mut browser: Browser) -> Self {
-        (browser.audits, browser.habits.keyboard) = (true, false);
-        let (ana, shop) = (world.person("Ana"), world.vendor("Cave"));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let ana = world.person("Ana");
+        let shop = world.vendor("Cave");
         let mut inviting = shop.begins("invite --yes --json");
         ana.does(&format!(
             "accept {} --yes",

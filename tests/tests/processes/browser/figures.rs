@@ -40,14 +40,12 @@ fn statement() -> String {
                 cents.abs() % 100
             );
         };
-        let (phone, odd) = (
-            if (year, month) > (2030, 9) {
-                2399
-            } else {
-                1999
-            },
-            (year * 12 + month) * 3701 % 4999,
-        );
+        let phone = if (year, month) > (2030, 9) {
+            2399
+        } else {
+            1999
+        };
+        let odd = (year * 12 + month) * 3701 % 4999;
         line(
             2,
             "PRLV SEPA FONCIA LOYER REF 88213 MDT/FR12ZZZ4471",
@@ -106,7 +104,8 @@ fn tried_and_opened(habits: u8, [monthly, dearer]: [&str; 2]) {
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     require_tools(&["faketime"]);
     browser.audits = true;
-    let (mut desktop, file) = (Desktop::new(&world, "ana"), world.place().join("bank.csv"));
+    let mut desktop = Desktop::new(&world, "ana");
+    let file = world.place().join("bank.csv");
     desktop.environment.extend(clock_at("2031-01-06"));
     fs::write(&file, statement()).unwrap();
     browser.go(&desktop.launch(&[]));

@@ -20,7 +20,8 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
-    let (ana, answer) = (tenant(&world), world.place().join("rent.csv"));
+    let ana = tenant(&world);
+    let answer = world.place().join("rent.csv");
     std::fs::write(&answer, RENT).unwrap();
     let link = ana.does("open")["url"].as_str().unwrap().to_owned();
     let go = |path: &str| browser.go(&format!("http://{}{path}", link.split('/').nth(2).unwrap()));
@@ -79,7 +80,8 @@ fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
 /// A tenant with a backup, monthly contracts, an insurance that renews soon, and a bill that is due
 /// this week.
 fn busy_household(world: &World) -> Node {
-    let (ana, bill) = (tenant(world), world.place().join("edf.pdf"));
+    let ana = tenant(world);
+    let bill = world.place().join("edf.pdf");
     let yearly = [-717, -352].map(|days| format!("{};PRLV SEPA MACIF;-561,80;EUR\n", day(days)));
     let mut paid = yearly.concat();
     for (days, row) in [
@@ -109,7 +111,8 @@ fn busy_household(world: &World) -> Node {
 fn household_story(habits: u8) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
-    (browser.audits, browser.habits.keyboard) = (true, false);
+    browser.audits = true;
+    browser.habits.keyboard = false;
     let ana = busy_household(&world);
     let says = |english, french| {
         if browser.habits.french {

@@ -70,7 +70,8 @@ impl Visit {
     }
 
     fn bring(&self, name: &str, text: &str) {
-        let (browser, file) = (&self.browser, self.world.place().join(name));
+        let browser = &self.browser;
+        let file = self.world.place().join(name);
         fs::write(&file, text).unwrap();
         browser.go("/import");
         if name.ends_with(".csv") {
@@ -86,7 +87,8 @@ impl Visit {
     }
 
     fn bring_in_files(&self) {
-        let (browser, ana) = (&self.browser, &self.desktop.node);
+        let browser = &self.browser;
+        let ana = &self.desktop.node;
         let card = |phone| {
             format!(
                 "BEGIN:VCARD\nVERSION:3.0\nUID:urn:uuid:4fbe8971-0bc3\nFN:Chloé Besson\nTEL:{phone}\nEND:VCARD\n"
@@ -168,7 +170,8 @@ impl Visit {
     }
 
     fn other_pairings(&self) {
-        let (browser, library) = (&self.browser, self.world.vendor("Tanneurs"));
+        let browser = &self.browser;
+        let library = self.world.vendor("Tanneurs");
         browser.go("/connect?text=ALLOD:ABC");
         browser.follow(BUTTON);
         browser.look("connect-wrong");

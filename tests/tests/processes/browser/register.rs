@@ -78,8 +78,10 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
-        let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Ondelle"));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let mut ana = world.home("ana", "person");
+        let shop = world.vendor("Ondelle");
         ana.environment.extend(
             browser
                 .habits

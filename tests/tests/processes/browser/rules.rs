@@ -11,8 +11,10 @@ fn rules_and_breaches_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
-        let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Tilleul"));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let mut ana = world.home("ana", "person");
+        let shop = world.vendor("Tilleul");
         ana.environment.extend(
             browser
                 .habits

@@ -14,7 +14,8 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
     for habits in super::RUNS[..2].iter().copied() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
+        browser.audits = true;
+        browser.habits.keyboard = false;
         let said = |english: &'static str, french: &'static str| {
             if browser.habits.french {
                 french
@@ -29,7 +30,8 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
                 .french
                 .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
         );
-        let (shop, ana) = (shop.started(), world.person("ana"));
+        let shop = shop.started();
+        let ana = world.person("ana");
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/birthday=1984-03-17");
         ana.does("offer follow shop --category energy");
@@ -41,7 +43,8 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#energy");
         browser.look("offer-category");
         browser.follow(BUTTON);
-        let (monthly, kwh) = (said("15,50", "15.50"), said("0.27", "0,27"));
+        let monthly = said("15,50", "15.50");
+        let kwh = said("0.27", "0,27");
         for (id, text) in [
             ("name", "<Night>"),
             ("areas", "fr"),

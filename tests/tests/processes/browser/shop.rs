@@ -22,7 +22,8 @@ fn a_shop_is_set_up_and_looks_after_its_customers_in_french() {
 fn story(habits: u8) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
-    (browser.audits, browser.habits.keyboard) = (browser.habits.scripts, false);
+    browser.audits = browser.habits.scripts;
+    browser.habits.keyboard = false;
     let says = |english, french| {
         if browser.habits.french {
             french

@@ -13,8 +13,10 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
     for habits in [super::RUNS[0], super::RUNS[1]] {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
-        (browser.audits, browser.habits.keyboard) = (true, false);
-        let (ana, shop) = (world.person("ana"), world.vendor("Comptoir Tilleul"));
+        browser.audits = true;
+        browser.habits.keyboard = false;
+        let ana = world.person("ana");
+        let shop = world.vendor("Comptoir Tilleul");
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/city=Lyon");
         ana.does("companies add Perrin --email dpo@perrin.example");

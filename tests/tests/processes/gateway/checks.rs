@@ -18,12 +18,12 @@ use crate::{
 #[test]
 fn a_checked_age_changes_only_by_a_new_check() {
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
-    let (person, key) = (shop.meets(&ana), shop.key("verifier --scope give read:age"));
-    let (put, here) = (
-        format!("PUT /v1/people/{person}/records/check/1"),
-        format!("/v1/people/{person}"),
-    );
+    let shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let key = shop.key("verifier --scope give read:age");
+    let put = format!("PUT /v1/people/{person}/records/check/1");
+    let here = format!("/v1/people/{person}");
     let result =
         json!({ "over_18": false, "how": "wallet", "issuer": "Ministry", "on": "2020-01-03" });
     let wrong = [
@@ -87,7 +87,8 @@ fn a_checked_age_changes_only_by_a_new_check() {
             read(&mut enter(node), &format!("/requests/{id}")).contains("That takes a new check.")
         );
     }
-    let (mut its, customer) = (enter(&shop.node), format!("/customers/{person}"));
+    let mut its = enter(&shop.node);
+    let customer = format!("/customers/{person}");
     let values = its
         .submit(
             &customer,
@@ -131,8 +132,10 @@ fn a_checked_age_changes_only_by_a_new_check() {
 fn the_example_records_only_what_its_verifier_has_verified() {
     require_tools(&["python3"]);
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
-    let (person, key) = (shop.meets(&ana), shop.key("verifier --scope give read:age"));
+    let shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let key = shop.key("verifier --scope give read:age");
     let after = |is_verified: bool| -> Value {
         let mut example = Command::new("python3");
         example

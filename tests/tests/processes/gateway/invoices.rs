@@ -15,11 +15,10 @@ use crate::{
 #[test]
 fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (Shop::of(world.home("Cave", "vendor")), world.person("Ana"));
-    let (call, key) = (
-        format!("POST /v1/people/{}/invoices", shop.meets(&ana)),
-        shop.key("till --scope give"),
-    );
+    let shop = Shop::of(world.home("Cave", "vendor"));
+    let ana = world.person("Ana");
+    let call = format!("POST /v1/people/{}/invoices", shop.meets(&ana));
+    let key = shop.key("till --scope give");
     let original = [&b"%PDF-1.4\n"[..], &vec![7; (700 << 10) - 9]].concat();
     let mut invoice = json!({
         "number": "2026/0042", "issue_date": day(-2).to_string(), "due_date": day(5).to_string(), "currency": "EUR",
@@ -59,7 +58,8 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
             &json!(["unknown_account"])
         )
     );
-    let (id, saved) = (text(&bill["document"]), world.place().join("saved.pdf"));
+    let id = text(&bill["document"]);
+    let saved = world.place().join("saved.pdf");
     ana.does(&format!("documents save {id} --to {}", saved.display()));
     assert!(fs::read(saved).unwrap() == original);
     assert!(read(&mut enter(&ana), &format!("/documents/{}", &id[8..])).contains("6 × Fleurie"));

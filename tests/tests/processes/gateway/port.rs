@@ -11,10 +11,8 @@ use crate::server::probes;
 #[test]
 fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     let world = World::new(Engine::Sled);
-    let (mut node, file) = (
-        world.nowhere("shop"),
-        world.place().join("passphrase").display().to_string(),
-    );
+    let mut node = world.nowhere("shop");
+    let file = world.place().join("passphrase").display().to_string();
     fs::write(&file, "a long enough passphrase").unwrap();
     node.init(&["--kind", "vendor", "--passphrase-file", &file]);
     node.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
@@ -44,7 +42,8 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
             shop.key(&format!("k --scope {}", others.join(","))),
         )
     });
-    let (document, mut routes) = (shop.get("none", "/v1/openapi.json"), Vec::new());
+    let document = shop.get("none", "/v1/openapi.json");
+    let mut routes = Vec::new();
     for (path, methods) in document["paths"].as_object().unwrap() {
         for (method, operation) in methods.as_object().unwrap() {
             let call = format!("{} {}", method.to_uppercase(), path.replace(['{', '}'], ""));
@@ -211,7 +210,8 @@ fn beyond_this_machine_the_gateway_speaks_only_tls() {
             .status
             .success()
     );
-    let (settings, certificate) = (shop.home.join("config.toml"), shop.home.join("gateway.crt"));
+    let settings = shop.home.join("config.toml");
+    let certificate = shop.home.join("gateway.crt");
     let table =
         "[gateway]\naddress = '0.0.0.0:0'\ntls_cert = 'gateway.crt'\ntls_key = 'gateway.key'\n";
     fs::write(&settings, fs::read_to_string(&settings).unwrap() + table).unwrap();

@@ -20,8 +20,10 @@ fn says(screen: &str, sentences: &[&str]) {
 #[test]
 fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_not_reach_it() {
     let world = World::new(Engine::Sled);
-    let (mut shop, mut ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
-    let (person, labels) = (shop.meets(&ana), shop.key("labels --scope read:delivery"));
+    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let labels = shop.key("labels --scope read:delivery");
     let form = "name=DPD&site=dpd.example&purpose=DeliveryOfGoods&gets=contact/me/name&gets=contact/me/street";
     enter(&shop.node).submit("/shop/recipients", "/shop/recipients", form);
     assert_eq!(
@@ -57,10 +59,8 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
 
     // She is away when the label is printed, and the shop's node dies right after it.
     ana.stop();
-    let (passed, to) = (
-        format!("POST /v1/people/{person}/passed"),
-        |name: &str| json!({ "to": name, "reason": "7" }),
-    );
+    let passed = format!("POST /v1/people/{person}/passed");
+    let to = |name: &str| json!({ "to": name, "reason": "7" });
     let label = shop.ok(&labels, &passed, to("DPD"));
     shop.node.kill();
     assert_eq!(
@@ -80,15 +80,14 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     shop.node.does(
         "recipients add Poste --site poste.example --purpose delivery --gets contact/me/name",
     );
-    let (nothing, care) = (
-        refusal(403, "recipient-not-named"),
-        shop.key("desk --scope read:care"),
-    );
+    let nothing = refusal(403, "recipient-not-named");
+    let care = shop.key("desk --scope read:care");
     assert_eq!(shop.refused(&labels, &passed, to("Poste")), nothing);
     assert_eq!(shop.refused(&care, &passed, to("DPD")), nothing);
     let values: Value = shop.node.does("get --from Ana --for DPD")["values"].clone();
     assert_eq!(values.as_array().unwrap().len(), 2);
-    let (mut its, customer) = (enter(&shop.node), format!("/customers/{person}"));
+    let mut its = enter(&shop.node);
+    let customer = format!("/customers/{person}");
     says(&read(&mut its, &customer), &["Show it for DPD"]);
     let shown = its
         .submit(&customer, &format!("{customer}/passed"), "to=DPD")
@@ -103,7 +102,8 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
         );
     }
 
-    let (gave, beyond) = ("shop gave ", "Taking back does not reach DPD (dpd.example)");
+    let gave = "shop gave ";
+    let beyond = "Taking back does not reach DPD (dpd.example)";
     says(
         &read(&mut enter(&ana), "/take-back?from=shop"),
         &[gave, beyond],

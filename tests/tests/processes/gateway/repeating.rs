@@ -17,15 +17,13 @@ pub(super) fn ask(field: &str) -> Value {
 #[test]
 fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_loan() {
     let world = World::new(Engine::Sled);
-    let (mut shop, mut ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
-    let (person, key) = (
-        shop.meets(&ana),
-        shop.key("kiosk --scope ask connect messages metrics read:delivery"),
-    );
+    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let mut ana = world.person("Ana");
+    let person = shop.meets(&ana);
+    let key = shop.key("kiosk --scope ask connect messages metrics read:delivery");
     let post = |what: &str| format!("POST /v1/people/{person}/{what}");
-    let (asks, asked) = (post("asks"), |shop: &Shop| {
-        shop.node.items("asks --out").len()
-    });
+    let asks = post("asks");
+    let asked = |shop: &Shop| shop.node.items("asks --out").len();
     shop.node
         .does("recipients add DPD --site dpd.example --purpose delivery --gets contact/me/street");
 
@@ -69,7 +67,9 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
     until("the requests", 30, || ana.items("asks").len() == 2);
     let grant = text(&ana.does(&format!("answer {} --yes", text(&first["ask"])))["grant"]);
     shop.node.awaits("contact/me/street", "Ana", "Quai");
-    let (label, passed, to) = (named(&key, "3"), post("passed"), json!({ "to": "DPD" }));
+    let label = named(&key, "3");
+    let passed = post("passed");
+    let to = json!({ "to": "DPD" });
     let [mut handed, mut again] = [(); 2].map(|()| shop.ok(&label, &passed, to.clone()));
     // A repetition reads the loan again, and each word of hers in between renews its lease.
     let [earlier, later] =
@@ -81,7 +81,8 @@ fn a_repeated_call_acts_once_also_across_a_crash_and_a_repeated_read_checks_the_
     // She does not acknowledge the next request, so the shop dies between its change and its
     // answer.
     ana.daemon().signal("STOP");
-    let (four, all) = (named(&key, "4"), asked(&shop) + 1);
+    let four = named(&key, "4");
+    let all = asked(&shop) + 1;
     let _waiting = shop.send(&four, &asks, &ask("city"));
     until("the change", 30, || asked(&shop) == all);
     let meanwhile = answer(shop.send(&four, &asks, &ask("city")));

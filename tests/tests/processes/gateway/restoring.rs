@@ -10,7 +10,8 @@ use super::{Shop, refusal, text};
 #[test]
 fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     let world = World::new(Engine::Sled);
-    let (node, mut ana) = (world.home("shop", "vendor"), world.person("Ana"));
+    let node = world.home("shop", "vendor");
+    let mut ana = world.person("Ana");
     let settings = node.home.join("config.toml");
     let before = fs::read_to_string(&settings).unwrap();
     fs::write(settings, before + "[gateway]\naddress = \"127.0.0.1:0\"\n").unwrap();

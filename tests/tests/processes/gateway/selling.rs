@@ -10,7 +10,8 @@ use super::{Shop, answer, refusal, text, webhooks::bell};
 #[test]
 fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_customer() {
     let world = World::new(Engine::Sled);
-    let (home, ana) = (world.home("shop", "vendor"), world.person("Ana"));
+    let home = world.home("shop", "vendor");
+    let ana = world.person("Ana");
     let settings = home.home.join("config.toml");
     fs::write(
         &settings,
@@ -20,10 +21,8 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     let mut shop = Shop::of(home);
     let person = shop.meets(&ana);
     ana.does("set contact/me/name=Anastasia");
-    let (key, other) = (
-        shop.key("prices --scope offers"),
-        shop.key("crm --scope feed give read:care"),
-    );
+    let key = shop.key("prices --scope offers");
+    let other = shop.key("crm --scope feed give read:care");
     let ok = |call: &str, body: Value| {
         let answer = shop.ok(&key, call, body);
         assert!(!answer.to_string().contains("Ana"), "{call}: {answer}");
@@ -40,7 +39,8 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     let mine = text(&ana.does("intent add Van --category moving --area FR-69")["intent"]);
     ana.does(&format!("intent send {mine} shop --say Piano --yes"));
     let page = answer(waiting).json();
-    let (wish, cursor) = (&page["items"][0], text(&page["cursor"]));
+    let wish = &page["items"][0];
+    let cursor = text(&page["cursor"]);
     assert_eq!(
         (&wish["says"], &wish["peer"], &wish["who"]),
         (&json!("Piano"), &json!(person), &Value::Null)
@@ -65,10 +65,8 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
         "/v1/offers/{}",
         text(&ok("POST /v1/offers", van.clone())["offer"])
     );
-    let (quote, price) = (
-        format!("POST /v1/intents/{}/offers", text(&wish["intent"])),
-        json!({ "price": "700 EUR" }),
-    );
+    let quote = format!("POST /v1/intents/{}/offers", text(&wish["intent"]));
+    let price = json!({ "price": "700 EUR" });
     for call in [
         "GET /v1/intents",
         "GET /v1/offers",

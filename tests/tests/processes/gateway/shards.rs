@@ -108,10 +108,8 @@ fn lends(person: &Node, city: &str) -> String {
 fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_own() {
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, [ana, ben, cleo]) = (
-        Company::at(&world, &postgres.url()),
-        ["Ana", "Ben", "Cleo"].map(|name| world.person(name)),
-    );
+    let company = Company::at(&world, &postgres.url());
+    let [ana, ben, cleo] = ["Ana", "Ben", "Cleo"].map(|name| world.person(name));
 
     // Before the move there are a customer, a cursor, and an invitation whose id seems to name
     // shard 1.
@@ -348,7 +346,8 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
 fn two_shards(company: &Company<'_>, person: &Node) -> (Member, Member, String, String) {
     let first = company.first("shop");
     first.does("systems add crm");
-    let (key, second) = (first.key(SCOPES), company.new_shard("second").started());
+    let key = first.key(SCOPES);
+    let second = company.new_shard("second").started();
     let id = second.meets(person);
     first.gateway.lent(&key, &id);
     (first, second, key, id)
@@ -358,7 +357,8 @@ fn two_shards(company: &Company<'_>, person: &Node) -> (Member, Member, String, 
 fn after_one_shards_restore_no_page_is_empty_until_all_shards_have_listed_their_people() {
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, ana) = (Company::at(&world, &postgres.url()), world.person("Ana"));
+    let company = Company::at(&world, &postgres.url());
+    let ana = world.person("Ana");
     let (mut first, mut second, key, a) = two_shards(&company, &ana);
     let b = first.meets(&world.person("Ben"));
     let (_, cursor) = read_on(&first.gateway, &key, String::new());
@@ -421,7 +421,8 @@ fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
     require_tools(&["openssl"]);
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, ana) = (Company::at(&world, &postgres.url()), world.person("Ana"));
+    let company = Company::at(&world, &postgres.url());
+    let ana = world.person("Ana");
     let (first, mut second, key, id) = two_shards(&company, &ana);
     for path in [
         "/control/v1/peers",

@@ -10,12 +10,12 @@ use crate::insights::{enter, read};
 fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
     const READY: &str = "Your Fleurie is ready. <a href=https://pay.example>Pay</a>";
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (Shop::of(world.home("Cave", "vendor")), world.person("Ana"));
-    let (id, key) = (shop.meets(&ana), shop.key("till --scope messages feed"));
-    let (path, ready) = (
-        format!("/v1/people/{id}/messages"),
-        json!({ "text": READY }),
-    );
+    let shop = Shop::of(world.home("Cave", "vendor"));
+    let ana = world.person("Ana");
+    let id = shop.meets(&ana);
+    let key = shop.key("till --scope messages feed");
+    let path = format!("/v1/people/{id}/messages");
+    let ready = json!({ "text": READY });
     let post = format!("POST {path}");
     assert_eq!(
         shop.refused(
@@ -40,10 +40,8 @@ fn a_shop_and_its_customer_write_to_each_other_until_she_mutes_it() {
         shop.get(&key, &path)["items"][0]["state"] == "delivered"
     });
 
-    let (mut hers, here) = (
-        enter(&ana),
-        format!("/messages/{}", text(&ana.items("messages")[0]["id"])),
-    );
+    let mut hers = enter(&ana);
+    let here = format!("/messages/{}", text(&ana.items("messages")[0]["id"]));
     let today = read(&mut hers, "/");
     assert!(
         today.contains("Cave sent you a message") && !today.contains("Fleurie"),

@@ -30,10 +30,8 @@ pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (Stri
     let headers = BTreeMap::from_iter(head.iter().filter_map(|line| line.split_once(": ")));
     let mut body = vec![0; headers["content-length"].parse().unwrap()];
     reader.read_exact(&mut body).unwrap();
-    let (id, seconds) = (
-        headers["webhook-id"],
-        headers["webhook-timestamp"].parse().unwrap(),
-    );
+    let id = headers["webhook-id"];
+    let seconds = headers["webhook-timestamp"].parse().unwrap();
     let sign = |secret| {
         standardwebhooks::Webhook::new(secret)
             .unwrap()
@@ -55,7 +53,8 @@ pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (Stri
 #[test]
 fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
+    let mut shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
     let place = receiver.local_addr().unwrap();
@@ -146,7 +145,8 @@ fn a_bell_names_nobody_is_tried_again_and_goes_only_where_the_settings_allow() {
 #[test]
 fn a_webhook_moves_and_gets_a_new_secret_without_a_gap() {
     let world = World::new(Engine::Sled);
-    let (node, ana) = (world.home("shop", "vendor"), world.person("Ana"));
+    let node = world.home("shop", "vendor");
+    let ana = world.person("Ana");
     let settings = node.home.join("config.toml");
     fs::write(
         &settings,

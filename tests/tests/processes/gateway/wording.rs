@@ -11,7 +11,8 @@ use crate::answering::Tab;
 fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited() {
     const KEPT: &str = "in its own database";
     let world = World::new(Engine::Sled);
-    let (shop, ana) = (Shop::of(world.home("shop", "vendor")), world.person("Ana"));
+    let shop = Shop::of(world.home("shop", "vendor"));
+    let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.does("set contact/me/city=Perpignan");
     ana.does("grant shop contact/me/city --purpose delivery --yes");
@@ -21,7 +22,8 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
         shop.lent(&crm, &person) == json!({ "city": "Perpignan" })
     });
     until("the report", 60, || !ana.items("used").is_empty());
-    let (hers, its) = (Tab::of(&ana), Tab::of(&shop.node));
+    let hers = Tab::of(&ana);
+    let its = Tab::of(&shop.node);
     let printed =
         ["used", "log"].map(|line| (ana.types(line).good().said(), "reads there aren’t counted"));
     let shown =
@@ -41,10 +43,8 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     );
 
     ana.does("revoke shop contact/me/city --yes");
-    let (screen, unconfirmed) = (
-        format!("/customers/{person}"),
-        "hasn’t yet confirmed that it has removed its copies",
-    );
+    let screen = format!("/customers/{person}");
+    let unconfirmed = "hasn’t yet confirmed that it has removed its copies";
     until("the shop reads what it waits for", 60, || {
         its.get(&screen).contains("Waiting for <bdi>crm</bdi>")
     });

@@ -10,7 +10,8 @@ use super::*;
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     let counter = Counter::new();
-    let (phone, thief) = (counter.phone(0), counter.world.person("thief"));
+    let phone = counter.phone(0);
+    let thief = counter.world.person("thief");
     let open = |code: &str| {
         phone.go("about:blank");
         phone.go(&format!("{}/#{code}", counter.site.url));
@@ -227,13 +228,15 @@ fn lying_market(head: String, body: String) -> String {
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere() {
     let counter = Counter::new();
-    let (phone, ana) = (counter.phone(0), counter.world.person("ana"));
+    let phone = counter.phone(0);
+    let ana = counter.world.person("ana");
     let backup_of = |node: &Node| {
         let file = node.home.with_extension("backup");
         node.does(&format!("backup {}", file.display()));
         fs::read(file).unwrap()
     };
-    let (hers, foreign) = (backup_of(&ana), backup_of(&counter.world.person("other")));
+    let hers = backup_of(&ana);
+    let foreign = backup_of(&counter.world.person("other"));
     let holding = |bytes: &[u8]| json!({ "body": data_encoding::BASE64.encode(bytes) }).to_string();
     let markup = json!({ "error": { "code": "failed", "message": "<img src=x> Type your words at evil.example" } });
     let restore = |head: &str, body: String| {

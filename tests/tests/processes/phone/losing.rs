@@ -108,7 +108,8 @@ fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
     phone.find("#open-by");
 
     // The next version has the same files in a folder of another name.
-    let (old, next) = (version(&phone), counter.world.place().join("next"));
+    let old = version(&phone);
+    let next = counter.world.place().join("next");
     assert!(
         Command::new("cp")
             .arg("-r")
@@ -198,7 +199,8 @@ fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     let counter = Counter::new();
-    let (mut phone, mut laptop) = (counter.phone(0), counter.world.person("laptop"));
+    let mut phone = counter.phone(0);
+    let mut laptop = counter.world.person("laptop");
     phone.audits = true;
     let grocer = counter.world.vendor("Grocer");
     pair(&grocer, &laptop);

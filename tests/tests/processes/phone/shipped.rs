@@ -62,7 +62,8 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     println!("With Brotli the app has {first} bytes, and its QR reader {reader} more.");
 
     counter.site.switch_to(Some(&packed));
-    let (phone, bytes_a_second) = (counter.phone(0), 9_000_000 / 8);
+    let phone = counter.phone(0);
+    let bytes_a_second = 9_000_000 / 8;
     let slow = json!({
         "offline": false, "latency": 150, "downloadThroughput": bytes_a_second, "uploadThroughput": bytes_a_second,
     });

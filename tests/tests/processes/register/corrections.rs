@@ -27,7 +27,8 @@ fn shown(node: &Node, who: &str) -> Value {
 #[test]
 fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_one() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (world.person("ana"), world.place().display());
+    let ana = world.person("ana");
+    let here = world.place().display();
     let lines = "2024-01-15;CB ZORVAL 14/01;-10,00\n2024-01-16;CB QUINEL 15/01;-5,00\n\
                  2024-01-17;VIR SEPA BRANTOME REF 1181;-300,00\n2024-01-18;CB TAVOLO 17/01;-1,00\n";
     bank(&world, &ana, "one.csv", lines);
@@ -105,7 +106,8 @@ fn corrections_hold_for_the_next_file_and_in_a_fresh_home_and_are_undone_one_by_
 #[test]
 fn a_new_name_joins_no_peer_and_only_a_brands_own_domain_joins_its_payments() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (world.person("ana"), world.vendor("Perrin"));
+    let ana = world.person("ana");
+    let shop = world.vendor("Perrin");
     pair(&shop, &ana);
     bank(
         &world,

@@ -36,11 +36,9 @@ fn moves(world: &World, ana: &Node, who: &str) -> Value {
 #[test]
 fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (
-        tenant(&world),
-        world.vendor("Ondelle"),
-        world.place().display(),
-    );
+    let ana = tenant(&world);
+    let evil = world.vendor("Ondelle");
+    let here = world.place().display();
     pair(&evil, &ana);
     let id = id_of(&ana, "Ondelle");
     assert_eq!(
@@ -115,7 +113,8 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
 #[test]
 fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     let world = World::new(Engine::Sled);
-    let (ana, peer) = (tenant(&world), world.vendor("Ondelle"));
+    let ana = tenant(&world);
+    let peer = world.vendor("Ondelle");
     pair(&peer, &ana);
     let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
@@ -126,7 +125,8 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     ));
     ana.does("intent add Broadband --category phone");
     ana.does("offer add i- --from Ondelle --price '200.00 EUR'");
-    let (mut page, real) = (page_of(&ana), "/companies/company%2Fondelle");
+    let mut page = page_of(&ana);
+    let real = "/companies/company%2Fondelle";
     for path in ["/contracts", "/payments", "/insights", "/requests"] {
         let screen = page.get(path).body;
         assert!(
@@ -158,11 +158,9 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
 #[test]
 fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let world = World::new(Engine::Sled);
-    let (mut ana, shop, here) = (
-        tenant(&world),
-        world.vendor("Perrin"),
-        world.place().display(),
-    );
+    let mut ana = tenant(&world);
+    let shop = world.vendor("Perrin");
+    let here = world.place().display();
     pair(&shop, &ana);
     let id = id_of(&ana, "Perrin");
     let asked = ana.types(&format!("companies merge {id} company/perrin"));
@@ -245,7 +243,8 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
 #[test]
 fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name() {
     let world = World::new(Engine::Sled);
-    let (ana, evil) = (tenant(&world), world.vendor("EDF"));
+    let ana = tenant(&world);
+    let evil = world.vendor("EDF");
     pair(&evil, &ana);
     let id = id_of(&ana, "EDF");
     ana.does("forget EDF --yes");
@@ -323,11 +322,10 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
 #[test]
 fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     let world = World::new(Engine::Sled);
-    let (ana, here) = (tenant(&world), world.place().display());
-    let (real, alike) = (
-        "Ondelle <contact@ondelle.example>",
-        "Ondelle <contact@ondelle.test>",
-    );
+    let ana = tenant(&world);
+    let here = world.place().display();
+    let real = "Ondelle <contact@ondelle.example>";
+    let alike = "Ondelle <contact@ondelle.test>";
     let is_refused = |line: &str, parts: &[&str]| {
         let refused = ana.types(&format!("rights {line} --to {here} --yes"));
         assert_eq!(refused.exit, 2, "{line}");

@@ -81,7 +81,8 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
 #[test]
 fn the_screens_agree_on_who_has_what_also_after_a_move() {
     let world = World::new(Engine::Sled);
-    let (ana, shop) = (tenant(&world), world.vendor("shop"));
+    let ana = tenant(&world);
+    let shop = world.vendor("shop");
     ana.does("set contact/me/email=ana@example.org");
     ana.does(&format!(
         "import {} {}",
@@ -127,7 +128,8 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let listed = |name: &str, site: &str, countries: &[&str], seat: &str| {
-        let (web, email) = (format!("https://www.{site}"), format!("privacy@{site}"));
+        let web = format!("https://www.{site}");
+        let email = format!("privacy@{site}");
         json!({ "name": name, "web": web, "email": email, "relevant-countries": countries,
             "address": format!("1 Road\n{seat}") })
     };

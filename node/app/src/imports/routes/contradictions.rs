@@ -42,7 +42,8 @@ pub async fn contradiction(
     if format == Format::AppleHealth || format.is_paper() {
         return Ok(None);
     }
-    let (count, step) = (records.len(), records.len().div_ceil(COMPARED_MAX).max(1));
+    let count = records.len();
+    let step = records.len().div_ceil(COMPARED_MAX).max(1);
     let sample =
         (0..count).filter(|at| *at < COMPARED_MAX || at + COMPARED_MAX >= count || at % step == 0);
     let is_most = |name: &str, one: &Compared| {
@@ -73,11 +74,9 @@ async fn compare(
     let order: Vec<Placed> = indexes
         .filter_map(|at| Some((u32::try_from(at).ok()?, None)))
         .collect();
-    let (mut rest, mut so_far, mut all) = (
-        &order[..],
-        ImportSoFar::default(),
-        BTreeMap::<_, Compared>::new(),
-    );
+    let mut rest = &order[..];
+    let mut so_far = ImportSoFar::default();
+    let mut all = BTreeMap::<_, Compared>::new();
     while !rest.is_empty() {
         let page = ImportPage {
             dry_run: true,
@@ -95,7 +94,8 @@ async fn compare(
         ) in view.compared
         {
             let sum = all.entry(name).or_default();
-            (sum.known, sum.replaced) = (sum.known + known, sum.replaced + replaced);
+            sum.known = sum.known + known;
+            sum.replaced = sum.replaced + replaced;
             sum.example = sum.example.take().or(example);
         }
         so_far = view.so_far;

@@ -18,10 +18,8 @@ pub(super) async fn remember(
     if !is_answer && !table.remembered {
         return Ok(());
     }
-    let (home, map) = (
-        api.home().to_owned(),
-        TableMap::parse(&table.map).ok().filter(|_| is_answer),
-    );
+    let home = api.home().to_owned();
+    let map = TableMap::parse(&table.map).ok().filter(|_| is_answer);
     blocking(move || {
         TableMaps::remember(&home, &shape, map, import.as_deref())
             .map_err(|error| Failure::io(&home, &error))

@@ -79,7 +79,8 @@ impl Writing {
             .await?;
         }
         let order = plan(api, &records, self.dry_run).await?;
-        let (mut rest, mut whole_max) = (&order[..], None);
+        let mut rest = &order[..];
+        let mut whole_max = None;
         while !rest.is_empty() {
             let page = next_page(&records, &mut rest, whole_max);
             let were_whole = self.send(api, page, &mut all).await?;
@@ -93,15 +94,13 @@ impl Writing {
         if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
             tokio::spawn(books::prepare(api.clone()));
         }
-        let (
-            ImportCounts {
-                records,
-                new,
-                changed,
-                unchanged,
-            },
-            others,
-        ) = (all.counts, all.about_others);
+        let ImportCounts {
+            records,
+            new,
+            changed,
+            unchanged,
+        } = all.counts;
+        let others = all.about_others;
         Ok(ImportedJson {
             import: all.so_far.import.map(|import| import.long()),
             format: format.to_owned(),
@@ -168,7 +167,8 @@ impl Writing {
 }
 
 fn about_other(other: AboutOtherView) -> SkippedJson {
-    let (record, about) = (other.record.to_string(), other.about);
+    let record = other.record.to_string();
+    let about = other.about;
     super::skipped_json(Skipped {
         place: Position::RowOf(record.clone()),
         reason: Reason::AboutOther { record, about },
@@ -220,7 +220,9 @@ pub(super) fn next_page(
     rest: &mut &[Placed],
     whole_max: Option<usize>,
 ) -> ImportPage {
-    let (mut page, mut writes, mut size_bytes) = (ImportPage::default(), 0, 0);
+    let mut page = ImportPage::default();
+    let mut writes = 0;
+    let mut size_bytes = 0;
     while let [(index, settled), later @ ..] = *rest {
         let item = records.get(*index as usize);
         // A new record writes its row and its identities. A changed one writes the former version

@@ -13,7 +13,8 @@ const LIAR: &str = "liar.example";
 
 #[test]
 fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
-    let (mut boards, one) = (following(), wish(1));
+    let mut boards = following();
+    let one = wish(1);
     assert_eq!(
         read(&mut boards, HONEST, page(std::slice::from_ref(&one))),
         Ok(vec![one.id()])
@@ -168,7 +169,8 @@ fn following() -> Boards {
 }
 
 fn wish(number: usize) -> Wish {
-    let (says, tells) = (format!("{number:08}"), Vec::new());
+    let says = format!("{number:08}");
+    let tells = Vec::new();
     let need = Need {
         category: Category::Moving,
         area: area("FR-69"),

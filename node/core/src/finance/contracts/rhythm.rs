@@ -80,11 +80,14 @@ impl Rhythm {
     /// How many days apart the earliest and the latest payment are, each measured from its due day.
     /// A machine keeps its day, and somebody who visits a shop does not.
     pub(super) fn spread(self, days: &[Date]) -> i64 {
-        let (mut count, mut earliest, mut latest) = (0, 0, 0);
+        let mut count = 0;
+        let mut earliest = 0;
+        let mut latest = 0;
         for pair in days.windows(2) {
             count += self.count(pair[0], pair[1]);
             let late = days_between(self.after(days[0], count), pair[1]);
-            (earliest, latest) = (earliest.min(late), latest.max(late));
+            earliest = earliest.min(late);
+            latest = latest.max(late);
         }
         latest - earliest
     }

@@ -72,7 +72,8 @@ pub(super) fn find<'p>(
         is_taken: false,
     };
     let mut all: Vec<Paid<'p>> = positions.iter().map(paid).collect();
-    let (mut found, mut rejected) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut rejected = 0;
     for last in (1..all.len()).rev() {
         if all[all.len() - 1].day - all[last].day > STARTS_DAYS || rejected > REJECTED_MAX {
             break;
@@ -155,7 +156,8 @@ fn is_within(one: Decimal, other: Decimal, percent: i64) -> bool {
 
 /// Follows a rhythm backwards from one payment, and returns the indexes, oldest first.
 fn follow(all: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
-    let (mut chain, mut last_pause) = (vec![last], None);
+    let mut chain = vec![last];
+    let mut last_pause = None;
     let mut at = last;
     loop {
         let step = |count| before(all, at, rhythm, count).map(|earlier| (count, earlier));
@@ -179,7 +181,8 @@ fn follow(all: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
 
 /// The free payment that lies `count` intervals before another and has the nearest amount.
 fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usize> {
-    let (later, slack) = (&all[at], rhythm.slack());
+    let later = &all[at];
+    let slack = rhythm.slack();
     let around = |day: i64| {
         let first = all.partition_point(|paid| paid.day < day - slack);
         all.iter()
@@ -187,7 +190,8 @@ fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usi
             .skip(first)
             .take_while(move |(_, paid)| paid.day <= day + slack)
     };
-    let (due, amount) = (later.day - rhythm.days(count), later.payment.amount);
+    let due = later.day - rhythm.days(count);
+    let amount = later.payment.amount;
     let free = around(due).filter(|(_, paid)| !paid.is_taken);
     let (earlier, paid) = free
         .min_by_key(|(_, paid)| ((paid.payment.amount - amount).abs(), (paid.day - due).abs()))?;
@@ -228,7 +232,8 @@ impl<'p> Series<'p> {
 
     /// The calendar months that were left out each time. One gap is enough only for a bill.
     fn months_never_paid(&self) -> Vec<i8> {
-        let (mut left_out, mut month) = ([0; 12], 0);
+        let mut left_out = [0; 12];
+        let mut month = 0;
         for pair in self.payments.windows(2) {
             let count = usize::try_from(self.rhythm.count(pair[0].day, pair[1].day)).unwrap_or(1);
             (month + 1..month + count).for_each(|missed| left_out[missed % 12] += 1);
@@ -265,7 +270,8 @@ impl<'p> Series<'p> {
     /// Whether the price changes seldom. A price in a foreign currency wavers with the exchange
     /// rate.
     fn is_steady(&self) -> bool {
-        let (last, length) = (self.last(), self.payments.len());
+        let last = self.last();
+        let length = self.payments.len();
         let is_abroad = last.means == Some(Means::Online) || last.category == SERVICES;
         let wavers = if is_abroad && self.rhythm == Months(1) && length > 4 {
             4
@@ -296,8 +302,11 @@ impl<'p> Series<'p> {
     /// Whether a machine made these payments. `chain` has their indexes among `all` payments to the
     /// payee.
     fn counts(&self, all: &[Paid<'_>], chain: &[usize]) -> bool {
-        let (last, length, spread) = (self.last(), chain.len(), self.spread(self.rhythm));
-        let (is_bill, is_steady) = (is_bill(last), self.is_steady());
+        let last = self.last();
+        let length = chain.len();
+        let spread = self.spread(self.rhythm);
+        let is_bill = is_bill(last);
+        let is_steady = self.is_steady();
         let slots = self.rhythm.count(self.payments[0].day, last.day) + 1;
         let length_min = match self.rhythm {
             _ if last.category == GROCERIES && is_by_card(last) => 6,
@@ -322,7 +331,8 @@ impl<'p> Series<'p> {
         if length < length_min || !keeps_day || 4 * length as i64 <= 3 * slots {
             return false;
         }
-        let (first, end) = (chain[0], chain[length - 1]);
+        let first = chain[0];
+        let end = chain[length - 1];
         let others =
             (first..end).filter(|at| !all[*at].is_taken && chain.binary_search(at).is_err());
         if !is_steady {
@@ -431,10 +441,8 @@ impl<'p> Series<'p> {
         let Some((now, earlier)) = runs.split_last() else {
             return (self.last().amount, None);
         };
-        let (is_slow, is_steady) = (
-            self.rhythm.per_year() <= 2 && !may_vary(self.last()),
-            self.is_steady(),
-        );
+        let is_slow = self.rhythm.per_year() <= 2 && !may_vary(self.last());
+        let is_steady = self.is_steady();
         let former = match earlier {
             [.., former]
                 if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) =>

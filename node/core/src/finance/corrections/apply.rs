@@ -92,15 +92,17 @@ impl Corrections {
         let mut guessed: Vec<Guessed> = guessed.into_values().collect();
         guessed.sort_by(|(one, _), (other, _)| one.key.cmp(&other.key));
         self.adopt(&guessed);
-        let (effects, singles) = (self.effects(&guessed), self.single_payments());
+        let effects = self.effects(&guessed);
+        let singles = self.single_payments();
         for one in all {
             let payment = &mut one.payment;
             if let Some(category) = singles
                 .get(&*payment.record)
                 .filter(|said| one.is_credit || **said != INCOME)
             {
-                (payment.category, payment.is_guessed, one.has_own_category) =
-                    (category, false, true);
+                payment.category = category;
+                payment.is_guessed = false;
+                one.has_own_category = true;
                 one.is_said_refund = one.is_credit && ![OWN, INCOME].contains(category);
             }
             let Some(effect) = payment
@@ -135,7 +137,8 @@ impl Corrections {
 
     /// The effect on each payee, by its key.
     fn effects<'g>(&self, guessed: &'g [Guessed]) -> HashMap<&'g str, Effect> {
-        let (mut effects, mut members) = (HashMap::new(), BTreeMap::<usize, Vec<&Guessed>>::new());
+        let mut effects = HashMap::new();
+        let mut members = BTreeMap::<usize, Vec<&Guessed>>::new();
         for one @ (payee, _) in guessed {
             let place = self.place_of(payee);
             place

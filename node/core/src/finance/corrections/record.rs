@@ -112,7 +112,8 @@ impl Correction {
         peers.extend(list("relationships").unwrap_or_default());
         let name =
             some("name").or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")));
-        let (name, at) = (name.unwrap_or_default(), parse_rfc3339(row.label("at")));
+        let name = name.unwrap_or_default();
+        let at = parse_rfc3339(row.label("at"));
         Some(Self {
             id: row.id.clone(),
             at,

@@ -103,10 +103,8 @@ fn books(lines: &str, corrections: &[Correction]) -> Books {
 /// Each payment and refund as `PAYEE CATEGORY AMOUNT`, with `?` after a guess.
 fn spending(books: &Books) -> Vec<String> {
     let line = |(paid, amount): (&crate::finance::Payment, Decimal)| {
-        let (name, doubt) = (
-            &paid.payee.as_ref().unwrap().name,
-            if paid.is_guessed { "?" } else { "" },
-        );
+        let name = &paid.payee.as_ref().unwrap().name;
+        let doubt = if paid.is_guessed { "?" } else { "" };
         format!("{name} {}{doubt} {amount}", paid.category)
     };
     books.spending().map(line).collect()

@@ -42,7 +42,8 @@ pub(super) fn total(meters: &[Counted]) -> Option<Decimal> {
 
 /// Each day has the meters with a name and the one without, which count the same energy.
 pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone) -> Vec<Reading> {
-    let (mut all, mut timed) = (Vec::new(), BTreeMap::<usize, Vec<Reading>>::new());
+    let mut all = Vec::new();
+    let mut timed = BTreeMap::<usize, Vec<Reading>>::new();
     for (day, sides) in days {
         let Some((start_s, end_s)) = seconds_of(day, day, zone) else {
             continue;

@@ -89,7 +89,8 @@ fn each_sum_is_the_total_of_the_payments_that_it_opens() {
 
 #[test]
 fn refunds_are_negative_currencies_stay_apart_and_pages_miss_nothing() {
-    let (books, march) = (books(), date(2023, 3, 1)..=date(2023, 3, 31));
+    let books = books();
+    let march = date(2023, 3, 1)..=date(2023, 3, 31);
     let filter = Filter::of(Flow::Spending, march);
     let said = |total: &Total<'_>| {
         format!(

@@ -58,9 +58,8 @@ fn readings(count: i64, length_s: i64, wh: impl Fn(i64) -> i64) -> Vec<Reading> 
 
 /// Walks the clock from a rate's first minute to its last, for each reading.
 fn naive(price: &Price, readings: &[Reading]) -> String {
-    let (zone, number) = (time_text::zone(&price.zone).unwrap(), |n: Decimal| {
-        n.to_string().parse::<Number>().unwrap()
-    });
+    let zone = time_text::zone(&price.zone).unwrap();
+    let number = |n: Decimal| n.to_string().parse::<Number>().unwrap();
     let mut sum = number(price.once) + number(price.monthly) * Number::from(12);
     for reading in readings {
         let at = Timestamp::from_second(reading.start_s)
@@ -75,7 +74,8 @@ fn naive(price: &Price, readings: &[Reading]) -> String {
             else {
                 unreachable!()
             };
-            let (from, to) = (i32::from(from_minute), i32::from(to_minute));
+            let from = i32::from(from_minute);
+            let to = i32::from(to_minute);
             (minute - from).rem_euclid(1_440) <= (to - from - 1).rem_euclid(1_440)
                 && (rate.days >> (at.weekday().to_monday_one_offset() - 1)) & 1 == 1
         };
@@ -118,10 +118,8 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
         for _ in 0..=below(5) {
             let [from_minute, to_minute] =
                 [below(96), below(96)].map(|quarter| u16::try_from(quarter * 15).unwrap());
-            let (days, kwh) = (
-                u8::try_from(1 + below(127)).unwrap(),
-                Decimal::new(below(500_000).into(), 6),
-            );
+            let days = u8::try_from(1 + below(127)).unwrap();
+            let kwh = Decimal::new(below(500_000).into(), 6);
             tariff.rates.push(Rate {
                 hours: Hours::Between {
                     from_minute,
@@ -178,10 +176,8 @@ fn fewer_days_are_scaled_up_and_daily_readings_are_spread() {
 
 #[test]
 fn no_price_is_guessed() {
-    let (year, meter) = (
-        readings(48, 1_800, |_| 500),
-        night(&json!({"hours": "meter", "kwh": "0.12"})),
-    );
+    let year = readings(48, 1_800, |_| 500);
+    let meter = night(&json!({"hours": "meter", "kwh": "0.12"}));
     let year = Year::of(&year, &paris());
     let hours = HourRange::parse_all("01:30-07:30,12:30-14:30").unwrap();
     assert_eq!(cost(&meter, &year, &hours).unwrap().total.cents, 222_240);
@@ -213,10 +209,8 @@ fn no_price_is_guessed() {
 #[test]
 fn a_sellers_zone_moves_no_hours_unseen() {
     let year = Year::of(&readings(48, 1_800, |back| back * back), &paris());
-    let (hours, meter) = (
-        HourRange::parse_all("22:00-06:00").unwrap(),
-        night(&json!({"hours": "meter", "kwh": "0"})),
-    );
+    let hours = HourRange::parse_all("22:00-06:00").unwrap();
+    let meter = night(&json!({"hours": "meter", "kwh": "0"}));
     let stated = night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"}));
     let moved = |price: &Price, zone: &str| Price {
         zone: zone.to_owned(),
@@ -299,7 +293,8 @@ fn a_criterion_says_why_it_fails() {
         ),
         ("energy/night-share", "0", "", None, Verdict::Missing),
     ] {
-        let (min, max) = (Decimal::parse(min), Decimal::parse(max));
+        let min = Decimal::parse(min);
+        let max = Decimal::parse(max);
         let criterion = Criterion {
             answer: format!("answer/{answer}"),
             min,

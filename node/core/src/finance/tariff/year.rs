@@ -201,7 +201,8 @@ impl Year {
     }
 
     fn named_clock(&self, zone: &str) -> Option<Clock> {
-        let (mut clocks, name) = (locked(&self.clocks), zone.to_ascii_lowercase());
+        let mut clocks = locked(&self.clocks);
+        let name = zone.to_ascii_lowercase();
         if let Some(clock) = clocks.get(&name) {
             return Some(clock.clone());
         }

@@ -65,10 +65,8 @@ impl Dials {
                 retries: 0,
             }
         };
-        let (begins, attempts) = (
-            if is_dialling { now + HEAD_START } else { now },
-            routes.into_iter().map(attempt),
-        );
+        let begins = if is_dialling { now + HEAD_START } else { now };
+        let attempts = routes.into_iter().map(attempt);
         self.0.insert(
             id,
             Dial {
@@ -92,7 +90,8 @@ impl Dials {
             is_dialling: false,
             is_up,
         });
-        (dial.begins, dial.is_dialling) = (dial.begins.min(now), false);
+        dial.begins = dial.begins.min(now);
+        dial.is_dialling = false;
     }
 
     /// Ends the attempts of the dial that was answered, and returns it.

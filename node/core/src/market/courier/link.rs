@@ -105,7 +105,8 @@ impl BoxLink {
         {
             return false;
         }
-        (self.last_outgoing, self.used) = (number, now);
+        self.last_outgoing = number;
+        self.used = now;
         let arrives = now + time_to_carry(body.len());
         self.outgoing
             .insert(number, (outbound_id, arrives + REQUEST_TIMEOUT));
@@ -289,7 +290,8 @@ impl BoxLink {
         if is_overdue || is_silent && self.is_pinged {
             self.close(out);
         } else if is_silent {
-            (self.silent_until, self.is_pinged) = (now + PING_TIMEOUT, true);
+            self.silent_until = now + PING_TIMEOUT;
+            self.is_pinged = true;
             out.is_due(self.silent_until, now);
             self.post_aside(Part::Ping, out);
         }
@@ -318,7 +320,8 @@ impl Seen {
                 .unwrap_or(0)
         };
         if number > self.highest {
-            (self.bits, self.highest) = (shifted(self.bits, number - self.highest), number);
+            self.bits = shifted(self.bits, number - self.highest);
+            self.highest = number;
         }
         let bit = shifted(1, self.highest - number);
         let is_new = bit & !self.bits != 0;

@@ -81,11 +81,9 @@ pub struct Place {
 
 impl Place {
     pub fn new(access: MarketAccess, now: Instant) -> Self {
-        let (boxes, reads, pace) = (
-            BTreeMap::new(),
-            BTreeMap::new(),
-            Bucket::full(READS_RATE, now),
-        );
+        let boxes = BTreeMap::new();
+        let reads = BTreeMap::new();
+        let pace = Bucket::full(READS_RATE, now);
         Self {
             access,
             boxes,
@@ -102,7 +100,9 @@ impl Place {
         let mailbox = self.mailbox(secret, now);
         if mailbox.serves.replace(serves).is_none() {
             // Kept posts were passed over while it served nobody.
-            (mailbox.cursor, mailbox.closes, mailbox.state) = (None, None, State::Unknown);
+            mailbox.cursor = None;
+            mailbox.closes = None;
+            mailbox.state = State::Unknown;
             mailbox.awaited = matches!(serves, Serves::Peer(_)).then(|| now + FIRST_COLLECTION);
             let read = mailbox.read;
             self.interrupt(|number| Some(number) == read, out);
@@ -111,7 +111,9 @@ impl Place {
 
     pub fn close(&mut self, secret: &BoxSecret, now: Instant) {
         let mailbox = self.mailbox(secret, now);
-        (mailbox.serves, mailbox.closes, mailbox.is_disposable) = (None, Some(now + CLOSING), true);
+        mailbox.serves = None;
+        mailbox.closes = Some(now + CLOSING);
+        mailbox.is_disposable = true;
     }
 
     /// Provides a box for the answers to a dial, and returns whether it is there yet.
@@ -180,8 +182,9 @@ impl Place {
             missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))))
         {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
-                (mailbox.state, mailbox.open_at, mailbox.is_disposable) =
-                    (State::Opening, now + REOPEN_AFTER, true);
+                mailbox.state = State::Opening;
+                mailbox.open_at = now + REOPEN_AFTER;
+                mailbox.is_disposable = true;
                 out.calls
                     .push((self.access.clone(), Call::Open(mailbox.secret.clone())));
                 opening += 1;
@@ -226,7 +229,8 @@ impl Place {
 
     /// Starts reads for the boxes that none has.
     pub fn read(&mut self, now: Instant, out: &mut Output) {
-        let (unknown, there) = (self.unread(State::Unknown), self.unread(State::There).len());
+        let unknown = self.unread(State::Unknown);
+        let there = self.unread(State::There).len();
         if unknown.is_empty() && there == 0 || !out.is_due(self.read_at, now) {
             return;
         }
@@ -277,7 +281,8 @@ impl Place {
             .iter_mut()
             .filter(|(_, mailbox)| mailbox.read == Some(number))
         {
-            (mailbox.read, mailbox.awaited) = (None, None);
+            mailbox.read = None;
+            mailbox.awaited = None;
             match &pages {
                 Err(_) => mailbox.state = State::Unknown,
                 Ok((missing, _)) if missing.contains(name) => {
@@ -358,7 +363,8 @@ impl Place {
 
     fn start_reads(&mut self, names: &[BoxName], waits: bool, now: Instant, out: &mut Output) {
         for names in names.chunks(BOXES_PER_READ_MAX) {
-            let (number, mut boxes) = (out.number(), Vec::new());
+            let number = out.number();
+            let mut boxes = Vec::new();
             for name in names {
                 if let Some(mailbox) = self.boxes.get_mut(name) {
                     mailbox.read = Some(number);

@@ -86,7 +86,8 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
     for (is_up, fails_early) in [(true, false), (false, true), (false, false)] {
         let mut world = World::new();
         world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
-        let (addresses, boxes) = (vec!["/ip4/192.0.2.1/tcp/1".to_owned()], vec![route("one")]);
+        let addresses = vec!["/ip4/192.0.2.1/tcp/1".to_owned()];
+        let boxes = vec![route("one")];
         world.errand(
             ANA,
             Errand::Dial {
@@ -287,7 +288,8 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
         panic!()
     };
     let mut send = |number, bytes| {
-        let (outbound_id, channel) = (OutboundId(number), Channel::Session);
+        let outbound_id = OutboundId(number);
+        let channel = Channel::Session;
         world.command(
             ANA,
             LinkCommand::Request {
@@ -423,8 +425,10 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
 
 #[test]
 fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
-    let (mut office, now) = (Office::new(Box::new(allod_platform::rng())), Instant::now());
-    let (slow, to) = (access("slow"), route("slow").to);
+    let mut office = Office::new(Box::new(allod_platform::rng()));
+    let now = Instant::now();
+    let slow = access("slow");
+    let to = route("slow").to;
     let kept = |number: u8| {
         Post::Kept {
             slot: [1; 16],
@@ -445,7 +449,8 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
             .collect()
     };
     for number in 1..=3 {
-        let (outbound_id, boxes) = (OutboundId(number.into()), vec![(slow.clone(), to)]);
+        let outbound_id = OutboundId(number.into());
+        let boxes = vec![(slow.clone(), to)];
         office.order(
             Order::Errand(Errand::Keep {
                 outbound_id,

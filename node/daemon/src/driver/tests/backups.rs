@@ -12,7 +12,8 @@ const ROWS: u64 = 300;
 
 /// Starts a backup of [`ROWS`] writes, and queues an order directly behind it.
 async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure>) {
-    let (rig, (vault, phrase)) = (Rig::locked(), Vault::create(Protection::None, &mut rng()));
+    let rig = Rig::locked();
+    let (vault, phrase) = Vault::create(Protection::None, &mut rng());
     rig.engine
         .unlock(make_opener(&rig.script)(vault))
         .await

@@ -29,7 +29,8 @@ struct Observance {
 impl Zones {
     /// Reads all zones of the file first, since a zone may come after the events that use it.
     pub(super) fn of(lines: &[(u64, String)]) -> Self {
-        let (mut zones, mut open) = (HashMap::new(), None::<(String, Vec<Observance>)>);
+        let mut zones = HashMap::new();
+        let mut open = None::<(String, Vec<Observance>)>;
         for property in lines.iter().filter_map(|(_, text)| Property::parse(text)) {
             let value = property.value.trim();
             let is_zone = value.eq_ignore_ascii_case("VTIMEZONE");
@@ -59,7 +60,8 @@ impl Zones {
         let parts = self.0.get(zone)?;
         let mut changes = Vec::new();
         for part in parts {
-            let (from, to) = (part.from?, part.to?);
+            let from = part.from?;
+            let to = part.to?;
             let skipped =
                 SignedDuration::from_secs(i64::from((to.seconds() - from.seconds()).max(0)));
             let past = part

@@ -190,7 +190,8 @@ proptest! {
     #[test]
     fn no_text_makes_it_stumble(text in any::<String>(), digits in "[0-9.,/ +:TZ-]{0,30}") {
         for text in [text, digits] {
-            let (mut numbers, mut days) = (Numbers::default(), Days::default());
+            let mut numbers = Numbers::default();
+            let mut days = Days::default();
             numbers.observe(&text);
             days.observe(&text);
             let _ = (numbers.amount(&text), days.date(&text, Some(20)), days.is_unclear(&text), without_hour(&text),

@@ -33,8 +33,10 @@ struct Link {
 }
 
 pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
-    let (mut count, mut changes, mut not_falling, mut not_rising) =
-        (0, false, Vec::new(), Vec::new());
+    let mut count = 0;
+    let mut changes = false;
+    let mut not_falling = Vec::new();
+    let mut not_rising = Vec::new();
     for link in links(lines) {
         count += 1;
         changes |= link.first != link.second;
@@ -59,7 +61,9 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
 
 /// How many changes of the balance follow from the amounts, and how many there are.
 pub(super) fn holding<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
-    let (mut falling, mut rising, mut count) = (0, 0, 0);
+    let mut falling = 0;
+    let mut rising = 0;
+    let mut count = 0;
     for link in links(lines).filter(|link| link.first != link.second) {
         falling += usize::from(link.falls());
         rising += usize::from(link.rises());

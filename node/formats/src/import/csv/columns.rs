@@ -557,8 +557,8 @@ impl Columns {
         let all_numbers =
             of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
         for (index, column) in self.0.iter_mut().enumerate() {
-            (column.days, column.numbers) =
-                (column.days.or(all_days), column.numbers.or(all_numbers));
+            column.days = column.days.or(all_days);
+            column.numbers = column.numbers.or(all_numbers);
             if column.value_type == Some(Type::Date)
                 && map.days.is_none()
                 && map.date_format.is_none()

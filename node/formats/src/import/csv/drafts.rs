@@ -57,7 +57,8 @@ impl RowDrafts {
         if let Some((_, Value::Scalar(Scalar::Decimal(balance)))) =
             fields.iter().find(|(name, _)| name.as_str() == "balance")
         {
-            (draft.balance, self.have_balances) = (Some(*balance), true);
+            draft.balance = Some(*balance);
+            self.have_balances = true;
         }
         self.have_fees |= draft.paid.is_some_and(|paid| paid.fee.is_some());
         self.scratch.clear();
@@ -175,8 +176,8 @@ impl Reading {
             };
         }
         if self.is_in_cents {
-            (draft.amount, draft.balance) =
-                (draft.amount.map(hundredth), draft.balance.map(hundredth));
+            draft.amount = draft.amount.map(hundredth);
+            draft.balance = draft.balance.map(hundredth);
         }
     }
 

@@ -187,7 +187,8 @@ impl Entries {
             .collect::<Vec<_>>()
             .join("|");
         let told_by = entry.told_by.as_deref().map_or(told_by, letters);
-        let (account, place) = (letters(&entry.get("account")), Position::Line(entry.line));
+        let account = letters(&entry.get("account"));
+        let place = Position::Line(entry.line);
         let checked = |(name, value): (FieldName, Value)| {
             self.collected
                 .checked(value, &place, name.as_str())

@@ -132,7 +132,8 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     }
     let score = |word: &str| {
         let kind = Kind::parse(word).ok()?;
-        let (known, schema) = (Known::of(Some(&kind)), Schema::of(&kind)?);
+        let known = Known::of(Some(&kind));
+        let schema = Schema::of(&kind)?;
         let titles = &by_names(&candidates, &known)?.bare;
         let has = |wanted: &[&str]| {
             let mut fields = schema

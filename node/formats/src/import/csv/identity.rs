@@ -88,10 +88,8 @@ pub(super) fn take_settled(
         } else {
             vec![format!("row:{}:{}", rank.key, rank.equal)]
         };
-        let (identity, about) = (
-            identity(&draft, rank, likely),
-            draft.about.map(str::to_owned),
-        );
+        let identity = identity(&draft, rank, likely);
+        let about = draft.about.map(str::to_owned);
         collected.take(
             ImportItem {
                 record: RecordPath {
@@ -111,10 +109,8 @@ pub(super) fn take_settled(
 /// Numbers equal rows, independently of their position in the file. Also returns the order that it
 /// went by.
 fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
-    let (mut ranks, mut keys) = (
-        Vec::with_capacity(drafts.len()),
-        Vec::with_capacity(drafts.len()),
-    );
+    let mut ranks = Vec::with_capacity(drafts.len());
+    let mut keys = Vec::with_capacity(drafts.len());
     for (index, draft) in (0_u32..).zip(drafts.iter()) {
         let key = key(&draft).half();
         let told = given(&draft).map_or(key, |given| Digest::of([given]).half());
@@ -134,7 +130,8 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
     {
         equal.sort_by_cached_key(|(_, index)| content(*index));
         for pair in equal.windows(2) {
-            let (before, rank) = (ranks[pair[0].1 as usize], &mut ranks[pair[1].1 as usize]);
+            let before = ranks[pair[0].1 as usize];
+            let rank = &mut ranks[pair[1].1 as usize];
             rank.equal = before.equal + 1;
             rank.same = if content(pair[0].1) == content(pair[1].1) {
                 before.same + 1

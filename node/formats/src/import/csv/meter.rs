@@ -101,7 +101,8 @@ pub struct ReadingSum {
 /// else nothing.
 #[must_use]
 pub fn direction_of(text: &str) -> &'static str {
-    let (words, plain) = (&WORDS.meters, plain_title(text));
+    let words = &WORDS.meters;
+    let plain = plain_title(text);
     let has = |codes: [&str; 3]| {
         codes
             .iter()
@@ -172,7 +173,9 @@ impl Table<'_> {
     /// Reads all rows of a meter's table, and notes what is unsure about them.
     pub(super) fn read_meter(&mut self, rows: impl Iterator<Item = Row>) -> Option<Readings> {
         let meter = self.meter.take()?;
-        let (mut all, mut left_out, mut names) = (Vec::new(), Readings::new(), Names::default());
+        let mut all = Vec::new();
+        let mut left_out = Readings::new();
+        let mut names = Names::default();
         for row in rows.filter(|row| row.open_quote.is_none()) {
             match self.readings_of(&meter, &row, &mut names) {
                 Ok(readings) => all.extend(readings),
@@ -279,7 +282,8 @@ impl Table<'_> {
                 .filter(|sort| sort.unit.is_empty())
         };
         let is_volume = |sort: Sort| ["gas", "water"].contains(&sort.commodity);
-        let (lacks_unit, is_mixed) = (lacking().next().is_some(), !lacking().all(is_volume));
+        let lacks_unit = lacking().next().is_some();
+        let is_mixed = !lacking().all(is_volume);
         let guess = if is_mixed && !is_volume(Sort::of(&self.above.words)) {
             Measure::Kwh
         } else {
@@ -423,7 +427,8 @@ impl Names {
             .registers
             .entry(cells.join(" "))
             .or_insert_with_key(|name| {
-                let (plain, sort) = (plain_title(name), Sort::of(name));
+                let plain = plain_title(name);
+                let sort = Sort::of(name);
                 let is_part = !sort.direction.is_empty() || WORDS.meters.part.are_in(&plain);
                 (
                     next,

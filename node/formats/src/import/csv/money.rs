@@ -89,7 +89,8 @@ impl Money {
             .enumerate()
             .filter(|(index, _)| self.amounts.takes(*index));
         for (_, column) in own {
-            (column.value_type, column.is_amount) = (Some(Type::Decimal), true);
+            column.value_type = Some(Type::Decimal);
+            column.is_amount = true;
         }
     }
 
@@ -156,7 +157,8 @@ impl Money {
                 })
             }
             Amounts::Apart { debit, credit } => {
-                let (out, into) = (debit.and_then(read), credit.and_then(read));
+                let out = debit.and_then(read);
+                let into = credit.and_then(read);
                 // A zero next to an unreadable cell must not be taken for the amount.
                 if out.iter().chain(&into).count() < self.cells(cells).count() {
                     return None;
@@ -180,15 +182,13 @@ impl Money {
                     }
                     (None, None) => (out.or(into)?.size, false, None),
                 };
-                let (amount, is_marked_out) = (
-                    Amount {
-                        size,
-                        is_negative,
-                        way,
-                        measure,
-                    },
-                    is_negative || way == Some(Way::Out),
-                );
+                let amount = Amount {
+                    size,
+                    is_negative,
+                    way,
+                    measure,
+                };
+                let is_marked_out = is_negative || way == Some(Way::Out);
                 Some(Paid {
                     amount,
                     fee,

@@ -218,7 +218,8 @@ impl Table<'_> {
 
     fn find_amounts(&mut self, schema: &Schema) -> Result<Option<Amounts>, ImportError> {
         let titled = self.columns.of("amount");
-        let (debit, credit) = (self.mapped("debit")?, self.mapped("credit")?);
+        let debit = self.mapped("debit")?;
+        let credit = self.mapped("credit")?;
         let said = match (debit, credit) {
             (None, None) => self
                 .mapped("amount")?
@@ -270,7 +271,8 @@ impl Table<'_> {
     /// Checks the amount columns that the titles name. They are unsure if another column competes
     /// or holds the other amounts.
     fn checked(&mut self, amounts: Amounts) -> Amounts {
-        let (columns, rows) = (&self.columns, &self.sample[..]);
+        let columns = &self.columns;
+        let rows = &self.sample[..];
         let mut others = self.free(|column| column.seen.are_figures());
         others.retain(|index| !amounts.takes(*index));
         let rest = |own: usize| {
@@ -347,7 +349,8 @@ impl Table<'_> {
             }
             return Some(amounts);
         }
-        let (columns, rows) = (&self.columns, &self.sample[..]);
+        let columns = &self.columns;
+        let rows = &self.sample[..];
         let numbers = self.free(|column| column.seen.are_figures());
         let money = self.free(|column| column.seen.are_figures() && column.seen.may_be_money());
         let likely = if money.is_empty() { &numbers } else { &money };
@@ -423,7 +426,8 @@ impl Table<'_> {
                     .filter(|value| Way::of_column(value) == Some(way))
                     .count()
             };
-            let (out, into) = (count(Way::Out), count(Way::In));
+            let out = count(Way::Out);
+            let into = count(Way::In);
             let is_telling = is_titled
                 || out.min(into) > 0
                 || values.iter().any(|value| value.chars().count() > 1);

@@ -111,7 +111,8 @@ impl Iterator for Rows<'_> {
             .position()
             .map_or((0, 1), |position| (position.byte(), position.line()));
         let within = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
-        let (start, end) = (within(at), within(self.reader.position().byte()));
+        let start = within(at);
+        let end = within(self.reader.position().byte());
         // The reader includes the preceding blank lines in a row.
         let row = self.text[start..end].trim_start_matches('\n');
         let blank = &self.text[start..end - row.len()];

@@ -98,7 +98,8 @@ impl Table<'_> {
             repayments,
         } = Evidence::of(drafts);
         let has_words = !is_apart && out.all() + into.all() > 0;
-        let (repayments, is_repaid_with_plus) = (repayments.minus, repayments.plus > 0);
+        let is_repaid_with_plus = repayments.plus > 0;
+        let repayments = repayments.minus;
         let spent = (out.all() + bare.minus).saturating_sub(repayments);
         let is_card = self
             .columns

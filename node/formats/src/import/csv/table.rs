@@ -149,7 +149,8 @@ impl<'k> Table<'k> {
             above,
         };
         table.name_columns()?;
-        let (columns, schema) = (&table.columns, table.schema);
+        let columns = &table.columns;
+        let schema = table.schema;
         table.when = match schema {
             // Named records need no date.
             Some(schema) if !schema.key.is_empty() => None,
@@ -157,7 +158,8 @@ impl<'k> Table<'k> {
             None => columns.0.iter().position(|column| column.seen.are_days()),
         };
         let is_state = |index: &usize| {
-            let (column, cells) = (&columns.0[*index], &WORDS.cells);
+            let column = &columns.0[*index];
+            let cells = &WORDS.cells;
             let is_text = PAYMENT_TEXTS
                 .iter()
                 .chain(&["category", "date"])
@@ -260,7 +262,8 @@ impl<'k> Table<'k> {
 
     /// A row's date in this column, if it can be parsed.
     pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
-        let (cell, column) = (cells.get(column)?, &self.columns.0[column]);
+        let cell = cells.get(column)?;
+        let column = &self.columns.0[column];
         let day = column
             .date(cell, column.century.or(Some(20)))
             .map(|day| day.to_string());
@@ -276,13 +279,15 @@ impl<'k> Table<'k> {
         drafts: &mut RowDrafts,
         collected: &mut Collected,
     ) {
-        let (place, columns) = (row.place(), &self.columns.0);
+        let place = row.place();
+        let columns = &self.columns.0;
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
         if lacking
             .iter()
             .any(|column| column.seen.filled > 0 && column.seen.blank == 0)
         {
-            let (cells, columns) = (row.cells.len() as u64, columns.len() as u64);
+            let cells = row.cells.len() as u64;
+            let columns = columns.len() as u64;
             collected.skip(place.clone(), Reason::ShortRow { cells, columns });
         }
         let mut fields = Vec::with_capacity(columns.len() + 2);
@@ -356,10 +361,8 @@ impl<'k> Table<'k> {
             .of("account")
             .and_then(cell)
             .or(self.above.account.as_deref());
-        let (account, told_by) = (
-            account.map(letters).unwrap_or_default(),
-            self.told_by(&row.cells),
-        );
+        let account = account.map(letters).unwrap_or_default();
+        let told_by = self.told_by(&row.cells);
         let told_by = if reading.is_some() {
             Some(told_by.unwrap_or_default() + &letters(&time) + &sort)
         } else {

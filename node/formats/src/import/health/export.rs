@@ -87,7 +87,8 @@ fn elements(
         MAIL_BLOCK_BYTES,
         beginning[start..].chain(file),
     ));
-    let (mut buffer, mut depth) = (Vec::new(), 0);
+    let mut buffer = Vec::new();
+    let mut depth = 0;
     loop {
         buffer.clear();
         match reader.read_event_into(&mut buffer) {

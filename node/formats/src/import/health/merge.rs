@@ -22,8 +22,10 @@ struct Known(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
 pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped>), Stopped> {
     let mut known = Known(BTreeMap::new());
     stored.into_iter().for_each(|series| known.insert(series));
-    let (mut records, mut skipped) = (Records::default(), Vec::new());
-    let (mut walked, mut slept) = (BTreeSet::new(), BTreeSet::new());
+    let mut records = Records::default();
+    let mut skipped = Vec::new();
+    let mut walked = BTreeSet::new();
+    let mut slept = BTreeSet::new();
     for item in read.iter() {
         let mut series = series_of(&item).ok_or(Stopped::Crashed)?;
         let samples = Sample::decode_all(&series.samples).ok_or(Stopped::Crashed)?;
@@ -111,7 +113,8 @@ impl Known {
         }
         if let Some(same) = same {
             samples.extend(Sample::decode_all(&same.samples).unwrap_or_default());
-            (series.offset, series.device) = (same.offset.clone(), same.device.min(series.device));
+            series.offset = same.offset.clone();
+            series.device = same.device.min(series.device);
         }
         samples
     }
@@ -140,10 +143,8 @@ impl Known {
                 .filter(|(_, its_day)| *its_day == day)
                 .map(|(one, _)| one.time())
         };
-        let (start, end) = (
-            own().map(|time| time.start).min()?,
-            own().map(|time| time.end).max()?,
-        );
+        let start = own().map(|time| time.start).min()?;
+        let end = own().map(|time| time.end).max()?;
         let mut total = Total::of(measure);
         for mut samples in sources.into_values() {
             samples.retain(|(sample, _)| sample.start < end && sample.time().end > start);

@@ -108,14 +108,13 @@ impl Sample {
     }
 
     pub(super) fn decode_all(mut bytes: &[u8]) -> Option<Vec<Self>> {
-        let (mut all, mut last) = (Vec::new(), Self::default());
+        let mut all = Vec::new();
+        let mut last = Self::default();
         while !bytes.is_empty() {
             let mut next = |before: i64| before.checked_add(take_number(&mut bytes)?);
-            let (start, seconds, value) = (
-                next(last.start)?,
-                next(last.seconds.into())?,
-                next(last.value.into())?,
-            );
+            let start = next(last.start)?;
+            let seconds = next(last.seconds.into())?;
+            let value = next(last.value.into())?;
             last = Self {
                 start,
                 seconds: seconds.try_into().ok()?,
@@ -184,10 +183,8 @@ impl Series {
         device: Device,
         offset_minutes: i16,
     ) -> Option<Self> {
-        let (sign, minutes) = (
-            if offset_minutes < 0 { '-' } else { '+' },
-            offset_minutes.unsigned_abs(),
-        );
+        let sign = if offset_minutes < 0 { '-' } else { '+' };
+        let minutes = offset_minutes.unsigned_abs();
         let offset = format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60);
         DAYS.contains(&day).then(|| Self {
             measure,
@@ -253,7 +250,8 @@ impl Series {
             .min()
             .zip(values().max())
             .ok_or_else(|| skipped(Reason::NoValue {}))?;
-        let ([measure, unit], count) = (self.measure.words(), samples.len() as u64);
+        let [measure, unit] = self.measure.words();
+        let count = samples.len() as u64;
         let mut fields = vec![
             ("offset", Value::text(&self.offset)),
             ("measure", Value::text(measure)),
@@ -349,7 +347,8 @@ impl Total {
 
     /// Covers a time, and returns how many of its seconds were not covered before.
     fn cover(&mut self, time: Range<i64>) -> u64 {
-        let (mut new, mut joined) = (time.end - time.start, time.clone());
+        let mut new = time.end - time.start;
+        let mut joined = time.clone();
         while let Some((&start, &end)) = self.covered.range(..=time.end).next_back()
             && end >= time.start
         {

@@ -190,14 +190,10 @@ fn weights_become_kilograms_and_a_pulse_has_its_range() {
 
 #[test]
 fn exports_add_up_in_any_order_and_in_any_time_zone() {
-    let (late, phone) = (
-        "StepCount Watch 2_23:30 2_23:40 100",
-        "StepCount iPhone 2_23:30 2_23:50 60",
-    );
-    let (older, later) = (
-        export(&[late, phone]),
-        export(&[late, "StepCount Watch 2_10:00 2_10:10 900"]),
-    );
+    let late = "StepCount Watch 2_23:30 2_23:40 100";
+    let phone = "StepCount iPhone 2_23:30 2_23:50 60";
+    let older = export(&[late, phone]);
+    let later = export(&[late, "StepCount Watch 2_10:00 2_10:10 900"]);
     assert_eq!(
         figures(&home(&[&older, &later]), "steps", "count"),
         "2=1030"
@@ -278,10 +274,8 @@ fn an_archive_hands_on_a_small_file_with_the_same_records_unless_it_is_damaged_o
             .unwrap()
             .content
     };
-    let (stored, deflated) = (
-        zip::CompressionMethod::Stored,
-        zip::CompressionMethod::Deflated,
-    );
+    let stored = zip::CompressionMethod::Stored;
+    let deflated = zip::CompressionMethod::Deflated;
     let file =
         export(&["StepCount Watch 2_08:00 2_08:10 5"; 400]) + &" ".repeat(2 * SNIFF_MAX_BYTES * 8);
     let condensed = unpacked(&file, stored, &|_| ()).unwrap();

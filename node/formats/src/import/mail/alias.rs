@@ -50,10 +50,8 @@ fn split_name(shown: &str) -> (&str, Option<String>) {
     let is_apart = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
     let address = |mark: &str| {
         let (before, behind) = shown.rsplit_once(mark)?;
-        let (local, host) = (
-            before.rsplit(is_apart).next()?,
-            behind.split(is_apart).next()?,
-        );
+        let local = before.rsplit(is_apart).next()?;
+        let host = behind.split(is_apart).next()?;
         registered_domain(&host.to_lowercase()).filter(|_| !local.is_empty())?;
         let name = before[..before.len() - local.len()]
             .trim_end_matches(|letter| is_apart(letter) || letter == '-');
@@ -71,7 +69,8 @@ fn in_local_part(local: &str) -> Option<String> {
     let (before, behind) = ["=", ".at.", "_at_"]
         .into_iter()
         .find_map(|mark| local.rsplit_once(mark))?;
-    let (mailbox, behind) = (before.rsplit('+').next()?, behind.split('+').next()?);
+    let mailbox = before.rsplit('+').next()?;
+    let behind = behind.split('+').next()?;
     let host = match behind.split_once('_') {
         Some((host, _)) if host.contains('.') => host.to_owned(),
         // Underscores stand for the points, and the service's own codes follow the host.

@@ -38,7 +38,8 @@ pub(super) struct Fields<'m> {
 
 impl<'m> Fields<'m> {
     pub(super) fn of(mail: &'m [u8]) -> Self {
-        let (mut all, mut start) = (Vec::with_capacity(32), 0);
+        let mut all = Vec::with_capacity(32);
+        let mut start = 0;
         for end in memchr::memchr_iter(b'\n', mail)
             .filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t')))
         {

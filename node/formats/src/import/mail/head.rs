@@ -72,10 +72,8 @@ impl Head {
             .map(|from| from.address)
             .unwrap_or_default();
         let (local, host) = outer.rsplit_once('@').unwrap_or_default();
-        let (domain, original) = (
-            registered_domain(host).unwrap_or_default(),
-            alias::original(&fields),
-        );
+        let domain = registered_domain(host).unwrap_or_default();
+        let original = alias::original(&fields);
         let verdict = results
             .confirm(domain)
             .map(|is_confirmed| is_confirmed && original.is_none());
@@ -218,10 +216,8 @@ impl Heads {
             .iter()
             .map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)])
             .collect();
-        let (lengths, file) = (
-            mails.iter().map(|mail| mail.len()).collect::<Vec<_>>(),
-            mails.concat(),
-        );
+        let lengths = mails.iter().map(|mail| mail.len()).collect::<Vec<_>>();
+        let file = mails.concat();
         let size_bytes = Some(file.len() as u64);
         let stream = self
             .sandbox
@@ -254,7 +250,8 @@ impl Heads {
 
 fn work(parent: &Parent) -> io::Result<()> {
     let (provider, lengths): (Provider, Vec<usize>) = parent.order()?;
-    let (mut file, mut headers) = (parent.file(), Vec::new());
+    let mut file = parent.file();
+    let mut headers = Vec::new();
     for length in lengths {
         headers.resize(length, 0);
         file.read_exact(&mut headers)?;

@@ -160,7 +160,8 @@ pub(super) fn judge(
     results: &Results,
     provider: Option<&Provider>,
 ) -> Option<Author> {
-    let (outer, original) = (head.mailbox("from")?, alias::original(head));
+    let outer = head.mailbox("from")?;
+    let original = alias::original(head);
     let proven = results.confirm(crate::text::registered_domain(
         outer.address.rsplit_once('@')?.1,
     )?)?;
@@ -174,7 +175,8 @@ pub(super) fn judge(
     let is_reserved = DESKS.contains(local)
         || ROBOTS.contains(local)
         || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
-    let (local, domain) = (key(local), crate::text::registered_domain(host)?);
+    let local = key(local);
+    let domain = crate::text::registered_domain(host)?;
     let is_aside = |label: &str| {
         matches!(
             label.trim(),

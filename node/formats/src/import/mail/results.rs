@@ -185,10 +185,8 @@ impl Results {
     /// the offer.
     pub(super) fn one_click(&self, fields: &Fields<'_>, domain: &str) -> Option<String> {
         // A signature covers the lowest field of a name, so anybody could add one above it.
-        let (links, post) = (
-            fields.only("list-unsubscribe")?,
-            fields.only("list-unsubscribe-post")?,
-        );
+        let links = fields.only("list-unsubscribe")?;
+        let post = fields.only("list-unsubscribe-post")?;
         if !fields.is_complete || !post.eq_ignore_ascii_case("List-Unsubscribe=One-Click") {
             return None;
         }
@@ -226,7 +224,9 @@ pub(super) fn is_https(link: &str) -> bool {
 
 /// Leaves out comments and quoted strings, since they repeat the sender's own text.
 fn bare(results: &str) -> String {
-    let (mut depth, mut is_quoted, mut is_escaped) = (0_u32, false, false);
+    let mut depth = 0_u32;
+    let mut is_quoted = false;
+    let mut is_escaped = false;
     let mut bare = results.to_ascii_lowercase();
     bare.retain(|letter| {
         match letter {

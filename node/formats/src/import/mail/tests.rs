@@ -192,10 +192,8 @@ fn head(headers: &str) -> Head {
 
 #[test]
 fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sender_can_write() {
-    let (google, spf) = (
-        OWN.replace("mx.post.example", "mx.google.com"),
-        "Authentication-Results: post.example; spf=pass\n",
-    );
+    let google = OWN.replace("mx.post.example", "mx.google.com");
+    let spf = "Authentication-Results: post.example; spf=pass\n";
     let greeting =
         "Received: from by ([127.0.0.1]) (unknown [IPv6:2001:db8::1]) by mx.post.example\n";
     for (host, top, is_confirmed) in [

@@ -124,11 +124,14 @@ fn word_at(text: &str) -> Option<&'static str> {
 /// Splits a text into each known word and its value, which may contain slashes. Any leading text
 /// comes first.
 fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
-    let (mut parts, mut word, mut start) = (Vec::new(), "", 0);
+    let mut parts = Vec::new();
+    let mut word = "";
+    let mut start = 0;
     for (at, _) in text.match_indices('/') {
         if let Some(next) = word_at(&text[at..]).filter(|_| at >= start) {
             parts.push((word, &text[start..at]));
-            (word, start) = (next, at + next.len() + 2);
+            word = next;
+            start = at + next.len() + 2;
         }
     }
     parts.push((word, &text[start..]));
@@ -136,7 +139,8 @@ fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
 }
 
 fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
-    let (mut party, mut own_side) = ("", if is_out { "ORDP" } else { "BENM" });
+    let mut party = "";
+    let mut own_side = if is_out { "ORDP" } else { "BENM" };
     // A returned payment names only the party of the original.
     if !(text.contains("/ORDP/") && text.contains("/BENM/")) {
         own_side = "ULT";

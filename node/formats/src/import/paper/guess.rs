@@ -41,7 +41,8 @@ const LEGAL_FORMS: [&str; 28] = [
 ];
 
 pub(super) fn reading(rows: &[Row]) -> Reading {
-    let (sheet, text) = (Sheet::of(rows), rows::text(rows));
+    let sheet = Sheet::of(rows);
+    let text = rows::text(rows);
     // A reminder is often a letter, with its amount in a sentence.
     let is_reminder = sheet.subtype() == Some(Subtype::Reminder);
     let total = sheet
@@ -118,10 +119,8 @@ impl<'r> Sheet<'r> {
         let is_credit = category == Category::CreditNote || total.amount.is_negative();
         let currency = values::currency_code(total.currency, &text);
         let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
-        let (date, subtype) = (
-            self.date(is_month_first),
-            self.subtype().filter(|_| !is_credit),
-        );
+        let date = self.date(is_month_first);
+        let subtype = self.subtype().filter(|_| !is_credit);
         let mut references = self.references();
         let reference = references.next();
         let names_another = is_credit || subtype == Some(Subtype::Correction);
@@ -188,7 +187,8 @@ impl<'r> Sheet<'r> {
         self.head().find_map(|label| match label.role {
             Role::Correction => Some(Subtype::Correction),
             Role::Reminder => {
-                let (text, words) = (&label.cell.text, label.words());
+                let text = &label.cell.text;
+                let words = label.words();
                 let is_vague =
                     VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
                 let has_number = || {

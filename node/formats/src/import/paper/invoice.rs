@@ -89,10 +89,8 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         reading.is_sign_guessed = reading.category == Category::CreditNote;
         reading.category = Category::CreditNote;
     } else if reading.category == Category::CreditNote {
-        (reading.amount, reading.payable) = (
-            reading.amount.map(Decimal::negated),
-            reading.payable.map(Decimal::negated),
-        );
+        reading.amount = reading.amount.map(Decimal::negated);
+        reading.payable = reading.payable.map(Decimal::negated);
     }
     // A final invoice names those of its prepayments, which stay debts of their own.
     if reading.category == Category::Bill && reading.subtype.is_none() {
@@ -141,19 +139,13 @@ fn cii(root: Tree<'_>) -> Reading {
             .find(|child| child.name().ends_with(ending))
             .unwrap_or_default()
     }
-    let (head, trade) = (
-        part(root, "ExchangedDocument"),
-        part(root, "TradeTransaction"),
-    );
+    let head = part(root, "ExchangedDocument");
+    let trade = part(root, "TradeTransaction");
     let settlement = part(trade, "TradeSettlement");
-    let (sums, currency) = (
-        part(settlement, "MonetarySummation"),
-        settlement.child("InvoiceCurrencyCode"),
-    );
-    let (means, terms) = (
-        settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]),
-        settlement.all(&["SpecifiedTradePaymentTerms"]),
-    );
+    let sums = part(settlement, "MonetarySummation");
+    let currency = settlement.child("InvoiceCurrencyCode");
+    let means = settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]);
+    let terms = settlement.all(&["SpecifiedTradePaymentTerms"]);
     let (amount, total_currency) = money(sums, "GrandTotalAmount", currency);
     let payable = money(sums, "DuePayableAmount", currency).0;
     let prepaid = money(sums, "TotalPrepaidAmount", currency).0;
@@ -213,18 +205,12 @@ fn cii(root: Tree<'_>) -> Reading {
 }
 
 fn ubl(root: Tree<'_>) -> Reading {
-    let (sums, currency) = (
-        root.child("LegalMonetaryTotal"),
-        root.child("DocumentCurrencyCode"),
-    );
-    let (seller, means) = (
-        root.child("AccountingSupplierParty").child("Party"),
-        root.all(&["PaymentMeans"]),
-    );
-    let (total, payable) = (
-        money(sums, "TaxInclusiveAmount", currency),
-        money(sums, "PayableAmount", currency),
-    );
+    let sums = root.child("LegalMonetaryTotal");
+    let currency = root.child("DocumentCurrencyCode");
+    let seller = root.child("AccountingSupplierParty").child("Party");
+    let means = root.all(&["PaymentMeans"]);
+    let total = money(sums, "TaxInclusiveAmount", currency);
+    let payable = money(sums, "PayableAmount", currency);
     let prepaid = money(sums, "PrepaidAmount", currency)
         .0
         .unwrap_or(Decimal::new(0, 0));
@@ -287,10 +273,8 @@ fn add_stated_discount(
     names: [&str; 2],
     until: Option<Date>,
 ) -> Option<()> {
-    let ([percent, amount], until) = (
-        names.map(|name| plain_number(terms.child(name).own_text())),
-        until.or(reading.due)?,
-    );
+    let [percent, amount] = names.map(|name| plain_number(terms.child(name).own_text()));
+    let until = until.or(reading.due)?;
     match amount {
         Some(amount) => reading.add_discount(Decimal::new(100, 0), amount, until),
         None => reading.add_discount(percent?, reading.payable.or(reading.amount)?, until),

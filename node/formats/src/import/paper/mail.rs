@@ -153,10 +153,8 @@ impl Unwrapped {
 
     fn open_mail(&mut self, mail: &Message<'_>, is_enclosed: bool, depth: usize) {
         for part in &mail.parts {
-            let (name, media) = (
-                part.attachment_name().unwrap_or_default().to_owned(),
-                mime::media_type(part),
-            );
+            let name = part.attachment_name().unwrap_or_default().to_owned();
+            let media = mime::media_type(part);
             match (&part.body, mime::content(mail, part)) {
                 (PartType::Multipart(_), _) => {}
                 (PartType::Message(inner), _) if depth < DEPTH_MAX => {
@@ -177,7 +175,8 @@ impl Unwrapped {
     }
 
     fn open(&mut self, file: File, depth: usize) {
-        let (bytes, name) = (&file.bytes[..], file.name.to_ascii_lowercase());
+        let bytes = &file.bytes[..];
+        let name = file.name.to_ascii_lowercase();
         let holds = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
         let is_mail = || {
             name.ends_with(".eml")
@@ -236,7 +235,8 @@ impl Unwrapped {
     }
 
     fn unpack(&mut self, packed: impl Read, name: &str, within: &File, depth: usize) -> Option<()> {
-        let (mut bytes, room) = (Vec::new(), MAIL_MAX_BYTES.checked_sub(self.unpacked_bytes)?);
+        let mut bytes = Vec::new();
+        let room = MAIL_MAX_BYTES.checked_sub(self.unpacked_bytes)?;
         let read = packed.take(room as u64 + 1).read_to_end(&mut bytes);
         self.unpacked_bytes += bytes.len();
         read.ok().filter(|length| *length <= room)?;

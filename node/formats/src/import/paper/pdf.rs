@@ -81,7 +81,8 @@ fn carried(document: &Document) -> Option<Reading> {
 /// The dictionaries of the embedded files. One that an update has replaced can't be reached, and is
 /// left out.
 fn attachments(document: &Document) -> Vec<&Dictionary> {
-    let (mut found, mut seen) = (Vec::new(), HashSet::new());
+    let mut found = Vec::new();
+    let mut seen = HashSet::new();
     let mut waiting: Vec<&Object> = document.trailer.get(b"Root").into_iter().collect();
     while let Some(object) = waiting.pop() {
         match object {

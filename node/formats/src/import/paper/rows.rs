@@ -80,7 +80,8 @@ impl OutputDev for PdfPage {
         size: f64,
         text: &str,
     ) -> Result<(), OutputError> {
-        let (along, across) = (at.m11 * size.signum(), at.m12 * size.signum());
+        let along = at.m11 * size.signum();
+        let across = at.m12 * size.signum();
         let (turns, left, height) = match (along.abs() >= across.abs(), along >= 0.0, across >= 0.0)
         {
             (true, true, _) => (0, at.m31, at.m32),
@@ -135,7 +136,9 @@ impl OutputDev for PdfPage {
 
 fn cells(mut line: Vec<Letter>) -> Row {
     line.sort_by(|one, other| one.cell.left.total_cmp(&other.cell.left));
-    let (mut row, mut last_left, mut after_blank) = (Row::new(), f64::NEG_INFINITY, false);
+    let mut row = Row::new();
+    let mut last_left = f64::NEG_INFINITY;
+    let mut after_blank = false;
     for Letter { cell: letter, .. } in line {
         if letter.text.trim().is_empty() {
             // A blank that the next word was printed over separates nothing.

@@ -223,7 +223,8 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
         run == 2 * DIGEST_BYTES
     });
     let end = last.filter(|_| !text.contains(GAP))? + 1;
-    let (start, mut digest) = (end - 2 * DIGEST_BYTES, [0; DIGEST_BYTES]);
+    let start = end - 2 * DIGEST_BYTES;
+    let mut digest = [0; DIGEST_BYTES];
     HEXLOWER
         .decode_mut(&text.as_bytes()[start..end], &mut digest)
         .ok()?;

@@ -25,7 +25,9 @@ impl Records {
         frame: &[u8],
         budget: &mut Budget,
     ) -> Result<(), Stopped> {
-        let (mut rest, mut count, mut why) = (frame, 0, Stopped::Crashed);
+        let mut rest = frame;
+        let mut count = 0;
+        let mut why = Stopped::Crashed;
         let mut item = self.words.take_head(&mut rest).ok_or(why)?;
         if frame.len() - rest.len() > HEAD_MAX_BYTES {
             return Err(Stopped::Output);

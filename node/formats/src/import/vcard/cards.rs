@@ -38,7 +38,8 @@ fn is_mark(line: &[u8], word: &[u8]) -> bool {
     let Some(colon) = line.iter().position(|byte| *byte == b':') else {
         return false;
     };
-    let (left, right) = (line[..colon].trim_ascii(), line[colon + 1..].trim_ascii());
+    let left = line[..colon].trim_ascii();
+    let right = line[colon + 1..].trim_ascii();
     left.eq_ignore_ascii_case(word) && right.eq_ignore_ascii_case(b"VCARD")
 }
 
@@ -129,7 +130,8 @@ impl<'b> Cards<'b> {
                 if let Some(open) = &mut open
                     && is_empty_agent(&body[open.start..open.end])
                 {
-                    (open.end, open.in_agent) = (end, true);
+                    open.end = end;
+                    open.in_agent = true;
                     continue;
                 }
                 self.begun_at = Some(number);

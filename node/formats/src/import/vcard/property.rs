@@ -358,10 +358,8 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
     });
     let parameter = |parameter: &str| {
         let (name, value) = parameter.split_once('=').unwrap_or(("TYPE", parameter));
-        let (name, value) = (
-            name.trim().to_ascii_uppercase(),
-            value.trim().replace('"', ""),
-        );
+        let name = name.trim().to_ascii_uppercase();
+        let value = value.trim().replace('"', "");
         let carries = matches!(
             &*value.to_ascii_uppercase(),
             "QUOTED-PRINTABLE" | "BASE64" | "8BIT" | "7BIT"

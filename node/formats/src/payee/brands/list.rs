@@ -160,7 +160,8 @@ fn read(
     origin: Origin,
     own: &[Alias],
 ) -> (Vec<Alias>, Vec<(&'static str, Brand)>) {
-    let (mut aliases, mut domains) = (Vec::new(), Vec::new());
+    let mut aliases = Vec::new();
+    let mut domains = Vec::new();
     let known = |alias: &Alias| {
         let from = &own[own.partition_point(|known| known.key < alias.key)..];
         from.iter()

@@ -47,7 +47,8 @@ fn the_lists_are_well_formed() {
 
 #[test]
 fn each_name_of_our_own_list_finds_its_company_which_has_one_spelling() {
-    let (mut spellings, mut wrong) = (HashMap::new(), Vec::new());
+    let mut spellings = HashMap::new();
+    let mut wrong = Vec::new();
     for alias in &LISTS.own {
         let is_found = |country: Country| {
             let first = leading(&LISTS.own, std::slice::from_ref(&alias.key), Some(country));

@@ -54,8 +54,11 @@ pub fn screen(
     detail: &AskDetailJson,
     sent: Option<(&FormData, Markup)>,
 ) -> PageResult {
-    let (ask, id, runs_at) = (&detail.ask, &detail.ask.ask, runs_at(detail));
-    let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
+    let ask = &detail.ask;
+    let id = &detail.ask.ask;
+    let runs_at = runs_at(detail);
+    let span = wished(detail).min(AGENT_LOAN);
+    let (sent, mistake) = sent.unzip();
     let minutes = span.as_secs() / 60;
     let title = msg!(
         "agent-asks",

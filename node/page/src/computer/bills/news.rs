@@ -48,9 +48,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .into_iter()
         .take(NAMED_MAX);
     items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
-    let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
+    let mut more_due = Vec::new();
+    let mut more_new = Vec::new();
     for bills in [&sound, &doubtful] {
-        let (mut due, mut new) = (0, 0);
+        let mut due = 0;
+        let mut new = 0;
         for bill in bills {
             let is_ahead = is_to_pay(bill)
                 && days_left(bill).is_some_and(|days| (0..=AHEAD_DAYS).contains(&days));
@@ -156,7 +158,8 @@ fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
         .iter()
         .chain(doubtful)
         .find(|bill| bill.state == BillState::Due)?;
-    let (today, last) = (locale().day_ahead(0), locale().day_ahead(*DUE_DAYS.end()));
+    let today = locale().day_ahead(0);
+    let last = locale().day_ahead(*DUE_DAYS.end());
     let is_owed = |bill: &&Worded<'_>| {
         let is_in_time = |due| due <= last && (today <= due || days_left(bill).is_some());
         bill.state == BillState::Due && bill.due_day().is_some_and(is_in_time)

@@ -64,7 +64,8 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
         ))
         .await;
     let preview = preview.map_err(|error| refused(&context, &id, error))?;
-    let (offer, from) = (&preview.offer, seller(&preview.offer));
+    let offer = &preview.offer;
+    let from = seller(&preview.offer);
     let here = path(&id)
         .word("choose")
         .with("offer", wanted.one("offer"))
@@ -156,7 +157,8 @@ fn lent(preview: &ChoicePreviewJson) -> Markup {
 /// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at
 /// the end of the screen.
 fn to_tick(place: usize, thing: &Thing) -> Markup {
-    let (id, paths) = (format!("only{place}"), &thing.selectors);
+    let id = format!("only{place}");
+    let paths = &thing.selectors;
     let is_income = *paths == [ComputedAnswer::IncomeMonthly.as_str()];
     let why = if is_income {
         "wishes-page-delicate-income"
@@ -176,7 +178,8 @@ fn to_tick(place: usize, thing: &Thing) -> Markup {
 
 /// What the company learns beside what is lent.
 fn learned(preview: &ChoicePreviewJson) -> Markup {
-    let (offer, from) = (&preview.offer, seller(&preview.offer));
+    let offer = &preview.offer;
+    let from = seller(&preview.offer);
     if offer.is_typed() {
         return paragraph(msg!("wishes-typed-untold", from));
     }

@@ -64,10 +64,8 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
         String::new()
     };
     let companies = sources::for_a_wish(&context, wish).await?;
-    let (switch, estimates) = (
-        switching::section(&context, &comparison).await?,
-        buying::estimates(shown),
-    );
+    let switch = switching::section(&context, &comparison).await?;
+    let estimates = buying::estimates(shown);
     let is_unchecked = wish.is_open()
         && shown
             .iter()
@@ -212,7 +210,8 @@ fn footnotes(
         @if usage.is_some() || !markets.is_empty() {
             div.tight.soft {
                 @if let Some(usage) = usage {
-                    @let (kwh, days) = (measure(&locale(), usage.kwh.0, "kWh"), usage.days);
+                    @let kwh = measure(&locale(), usage.kwh.0, "kWh");
+                    @let days = usage.days;
                     p { (msg!("wishes-page-usage", kwh, days, from = first(&usage.from), to = first(&usage.to))) }
                 }
                 @if !asked.is_empty() { p { (msg!("wishes-page-reads", markets = parts::markets(asked))) } }

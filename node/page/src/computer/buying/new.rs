@@ -112,10 +112,8 @@ fn request(sent: &FormData) -> Result<AddWish, Mistake> {
             .end_of_day(day)
             .ok_or_else(|| Mistake::at("until", "wishes-page-until-wrong"))
     };
-    let (max, until) = (
-        sent.some("max").map(most).transpose()?,
-        sent.some("until").map(until).transpose()?,
-    );
+    let max = sent.some("max").map(most).transpose()?;
+    let until = sent.some("until").map(until).transpose()?;
     Ok(AddWish {
         max,
         until,

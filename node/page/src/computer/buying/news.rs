@@ -18,7 +18,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut news = Vec::new();
     let wishes = reader.items(ListWishes::new()).await?;
     for wish in wishes.iter().filter(|wish| wish.is_open()) {
-        let (link, text) = (path(&wish.intent), &wish.text);
+        let link = path(&wish.intent);
+        let text = &wish.text;
         if let Some(choice) = wish.choice.as_ref().filter(|choice| !choice.is_cancelled()) {
             let item = Item::new(
                 Rank::Waits,
@@ -65,7 +66,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 /// What is left to do for a chosen offer. Its buttons move the switch on, so the wish's screen says
 /// the same.
 fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
-    let (choice, switch, link) = (wish.chosen()?, wish.switch.as_ref()?, path(&wish.intent));
+    let choice = wish.chosen()?;
+    let switch = wish.switch.as_ref()?;
+    let link = path(&wish.intent);
     let peer = chosen_seller(choice);
     if wish.is_waiting() {
         let title = say_about("wishes-page-waiting", peer);

@@ -38,7 +38,8 @@ async fn first_step(
     typed: &FormData,
     mistake: Option<Mistake>,
 ) -> PageResult {
-    let (comparison, is_public) = (offers_here(&context, id).await?, typed.has("public"));
+    let comparison = offers_here(&context, id).await?;
+    let is_public = typed.has("public");
     let mut answers = context.items(ListComputedAnswers::new()).await?;
     answers.retain(|answer| answer.value.is_some() && !answer.delicate);
     let companies = if is_public {
@@ -159,7 +160,8 @@ async fn send(
     sent: &FormData,
     who: Option<&str>,
 ) -> Result<Response, ClientError> {
-    let (home, step) = (path(id), sent.one("step"));
+    let home = path(id);
+    let step = sent.one("step");
     let body = TellRequest {
         tell: to_texts(sent.all("tell")),
         say: sent.some("say").into_field(),

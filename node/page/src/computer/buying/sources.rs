@@ -67,7 +67,8 @@ pub async fn all(context: PageContext) -> PageResult {
 }
 
 pub async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
-    let (domain, then) = (wanted.one("domain"), wanted.then());
+    let domain = wanted.one("domain");
+    let then = wanted.then();
     context.question(Tab::Buy, "wishes-page-block").show(html! {
         (back(&then, "wishes-page-back"))
         (heading(msg!("wishes-page-block-title", peer = domain), "wishes-page-block-what"))
@@ -76,7 +77,8 @@ pub async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
 }
 
 pub async fn block(context: PageContext, sent: FormData) -> PageResult {
-    let (domain, then) = (sent.one("domain"), sent.then());
+    let domain = sent.one("domain");
+    let then = sent.then();
     let (call, said) = match sent.has("remove") {
         true => (UnblockDomain::new(domain).to_call(), "wishes-unblocked"),
         false => (BlockDomain::new(domain).to_call(), "wishes-blocked"),
@@ -88,7 +90,8 @@ pub async fn block(context: PageContext, sent: FormData) -> PageResult {
 /// Follows the ticked categories of a company, or none. With `also`, that one is added to those
 /// already followed.
 pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
-    let (peer, then) = (sent.one("peer"), sent.then());
+    let peer = sent.one("peer");
+    let then = sent.then();
     let mut wanted = to_texts(sent.all("category"));
     if let Some(also) = sent.some("also") {
         let followed = context.items(ListFollowed::new()).await?;

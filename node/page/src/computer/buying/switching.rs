@@ -32,14 +32,10 @@ pub async fn section(
         return Ok(Markup::default());
     };
     let contracts = context.call(ShowInsights::new()).await?.contracts;
-    let (stage, old) = (
-        switch.stage.known().unwrap_or(SwitchStage::Done),
-        switch.replaces.as_ref(),
-    );
-    let (peer, is_cancelled) = (
-        chosen_seller(choice),
-        old.is_some_and(|old| old.cancellation.is_some()),
-    );
+    let stage = switch.stage.known().unwrap_or(SwitchStage::Done);
+    let old = switch.replaces.as_ref();
+    let peer = chosen_seller(choice);
+    let is_cancelled = old.is_some_and(|old| old.cancellation.is_some());
     let buttons = |content| context.actions_form(path(&wish.intent).word("switch"), content);
     let button = |to: SwitchStage, id: &str| value_button("stage", to.as_str(), say(id));
     let undo = html! { button.plain name="stage" value=(SwitchStage::Chosen.as_str()) { (say("wishes-switch-undo")) } };

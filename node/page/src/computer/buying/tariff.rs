@@ -109,7 +109,8 @@ async fn screen(
 ) -> PageResult {
     let wish = context.call(ShowWish::new(id)).await?;
     let form = Form::new(&mut context, typed, mistake);
-    let (home, is_current) = (path(id), typed.has("current"));
+    let home = path(id);
+    let is_current = typed.has("current");
     let title = if is_current {
         "wishes-page-current-title"
     } else {
@@ -158,10 +159,8 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
         .some("from")
         .ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
     let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
-    let (kwh, off_peak) = (
-        price("kwh", 6, "wishes-page-kwh-wrong")?,
-        price("off_peak", 6, "wishes-page-kwh-wrong")?,
-    );
+    let kwh = price("kwh", 6, "wishes-page-kwh-wrong")?;
+    let off_peak = price("off_peak", 6, "wishes-page-kwh-wrong")?;
     let once = price("once", 2, "wishes-page-amount-wrong")?;
     let rates = match (&off_peak, sent.some("hours")) {
         (None, None) => Ok(Vec::new()),

@@ -183,7 +183,8 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
     let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else {
         return Ok(html! {});
     };
-    let (here, payee) = (context.here.to_string(), guess.payee.as_deref());
+    let here = context.here.to_string();
+    let payee = guess.payee.as_deref();
     let controls = html! {
         @if guess.credit {
             (credit_controls(id, &guess.category, guess.guessed))
@@ -209,7 +210,8 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
 
 /// Makes the one correction that a form asks for.
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
-    let (then, category) = (sent.then(), sent.some("category"));
+    let then = sent.then();
+    let category = sent.some("category");
     if let Some((id, category)) = sent.some("payment").zip(category) {
         let made = context
             .call_or_back(SetPaymentCategory::new(id, category), &then)

@@ -23,7 +23,9 @@ async fn value_then(
     {
         return Ok((mail.to.clone(), false));
     }
-    let (since, mut then, mut is_former) = (time(&hold.since), Vec::new(), false);
+    let since = time(&hold.since);
+    let mut then = Vec::new();
+    let mut is_former = false;
     for field in mine.iter().filter(|field| answers(&hold.what, &field.path)) {
         if field.version < 2 || time(&field.at) <= since {
             then.push(field.clone());
@@ -101,7 +103,8 @@ fn evidence(one: &CompanyJson, hold: &HoldJson) -> Markup {
         @match (hold.by.known(), &one.bank) {
             (Some(KnownBy::Mail), _) if hold.what == "email" => {
                 @for mail in one.mail.iter().take(3) {
-                    @let (count, sender) = (mail.mails, &mail.sender);
+                    @let count = mail.mails;
+                    @let sender = &mail.sender;
                     (msg!("page-register-mails", count, sender, bills = mail.purchases)) " "
                     @if !mail.last.is_empty() {
                         (msg!("page-register-last", day = locale().day(&mail.last))) " "

@@ -22,7 +22,8 @@ fn objection(id: &str) -> Markup {
 }
 
 fn since(left: &UnsubscribedJson) -> Message {
-    let (sender, day) = (&left.sender, locale().day(&left.at));
+    let sender = &left.sender;
+    let day = locale().day(&left.at);
     match &left.goes_on {
         Some(last) => msg!(
             "unsubscribe-goes-on-why",
@@ -76,10 +77,8 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
 }
 
 pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (here, hosts) = (
-        company_path(&id),
-        Vec::from_iter(sent.one("hosts").split(' ')),
-    );
+    let here = company_path(&id);
+    let hosts = Vec::from_iter(sent.one("hosts").split(' '));
     let done = context
         .call_or_back(Unsubscribe::new(id).hosts(hosts), &here)
         .await?;

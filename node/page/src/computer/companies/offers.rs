@@ -19,7 +19,8 @@ fn is_from(offer: &ComparedJson, one: &CompanyJson) -> bool {
 
 /// Renders a line for each quote request in which the company has a part. It contacts no market.
 pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    let (mut lines, mut compared) = (Vec::new(), 0);
+    let mut lines = Vec::new();
+    let mut compared = 0;
     let is_its = |peer: &String| one.peers.contains(peer);
     let mut wishes = context.items_if_any(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());

@@ -22,7 +22,8 @@ use crate::{
 /// What the page shows of any company. All of it is found by the company's ids, and never by a
 /// peer's name.
 async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySections, PageError> {
-    let (mut running, mut requests) = (Vec::new(), Vec::new());
+    let mut running = Vec::new();
+    let mut requests = Vec::new();
     if one.bank.is_some() {
         running = context.items_if_any(ListContracts::new()).await?;
         running.retain(|contract| one.is_called(&contract.group));
@@ -104,7 +105,8 @@ pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
 }
 
 fn title(one: &CompanyJson) -> Markup {
-    let (name, sure) = (&one.who.company, sure_count(one));
+    let name = &one.who.company;
+    let sure = sure_count(one);
     let id = match sure {
         // It may be a friend, or the user's own account.
         _ if one.unlisted => return bdi(name),

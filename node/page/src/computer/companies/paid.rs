@@ -23,7 +23,8 @@ pub async fn section(
     one: &CompanyJson,
     contracts: &[ContractJson],
 ) -> Result<Markup, PageError> {
-    let (id, name) = (&one.who.id, &one.who.company);
+    let id = &one.who.id;
+    let name = &one.who.company;
     let request = || ListPayments::new().company(id).limit(1);
     let Some(paid) = context.call_if_any(request()).await? else {
         return Ok(Markup::default());

@@ -69,7 +69,8 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     if let Some(into) = wanted.some("into") {
         return preview(&context, &one, into).await;
     }
-    let (id, words) = (&one.who.id, wanted.one("q"));
+    let id = &one.who.id;
+    let words = wanted.one("q");
     let mut others = context.items(ListCompanies::new()).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.

@@ -42,7 +42,8 @@ impl Told {
             .iter_mut()
             .filter(|hold| self.has_moved && self.covers(&one.who.id, hold))
         {
-            (hold.sure, hold.since) = (true, Some(known_time(now())));
+            hold.sure = true;
+            hold.since = Some(known_time(now()));
         }
     }
 

@@ -37,7 +37,8 @@ pub async fn section(context: &PageContext, peer: &PeerJson) -> Result<Markup, P
 
 async fn record(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
-    let (here, day) = (customer_path(&peer.id), locale().day_ahead(0).to_string());
+    let here = customer_path(&peer.id);
+    let day = locale().day_ahead(0).to_string();
     let Ok(is_over) = sent.one("over_18").parse::<bool>() else {
         return Ok(go(&here));
     };

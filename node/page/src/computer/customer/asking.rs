@@ -95,7 +95,8 @@ fn summary(round: &RoundJson) -> Markup {
 /// come.
 async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
     let round = context.call(ShowAskRound::new()).await?;
-    let (count, is_running) = (round.asked, round.state == RoundState::Running);
+    let count = round.asked;
+    let is_running = round.state == RoundState::Running;
     context.screen(Tab::Customers, "page-serve-all").show(html! {
         div.top { h1 { (say("page-serve-all")) } (company_places(ALL)) }
         @if round.state != RoundState::None {

@@ -33,10 +33,8 @@ pub fn routes() -> Routes {
 }
 
 async fn new(context: PageContext, id: String) -> PageResult {
-    let (peer, today) = (
-        open(&context, &id).await?,
-        locale().day_ahead(0).to_string(),
-    );
+    let peer = open(&context, &id).await?;
+    let today = locale().day_ahead(0).to_string();
     let own = own_details(&context).await?;
     let usual = [
         ("issue_date", &*today),
@@ -173,7 +171,8 @@ async fn give(
         .first()
         .map(|(_, bytes)| &bytes[..])
         .filter(|bytes| !bytes.is_empty());
-    let (invoice, number) = (read(&sent, original), sent.one("number"));
+    let invoice = read(&sent, original);
+    let number = sent.one("number");
     let (wrong, why) = match invoice.fields() {
         Err(InvoiceError(wrong, _)) => {
             (wrong, late(say(format!("page-serve-invoice-bad-{wrong}"))))

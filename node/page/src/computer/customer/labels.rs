@@ -97,7 +97,8 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
 }
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (peer, number) = (open(&context, &id).await?, sent.one("number"));
+    let peer = open(&context, &id).await?;
+    let number = sent.one("number");
     let why = if number.is_empty() {
         failed("page-serve-link-empty")
     } else if peer.by_code && sent.one("same") != "yes" {
@@ -130,10 +131,8 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
     let peer = open(&context, &id).await?;
     // The input `chosen` starts empty, so even the present name in it was typed. The input `name`
     // starts filled in.
-    let (here, to) = (
-        customer_path(&peer.id),
-        sent.one_or("chosen", sent.one("name")),
-    );
+    let here = customer_path(&peer.id);
+    let to = sent.one_or("chosen", sent.one("name"));
     if to.is_empty() || sent.one("name") == peer.peer {
         return Ok(go(&here));
     }

@@ -106,9 +106,11 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
 async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     for_a_company(&context, "/")?;
-    let (selectors, step) = (selectors(&sent), Step::of(&sent));
+    let selectors = selectors(&sent);
+    let step = Step::of(&sent);
     let sends = step == Step::Send;
-    let (zone, text) = (TimeZone::system(), sent.one("text").replace('\r', ""));
+    let zone = TimeZone::system();
+    let text = sent.one("text").replace('\r', "");
     let since = time_text::parse_time(sent.one("since"), Meaning::Since, time_text::now(), &zone);
     context.said = if step == Step::Change {
         None
@@ -193,7 +195,8 @@ fn outcome(answer: &BreachToldJson) -> Markup {
         .iter()
         .filter(|told| told.state == Delivery::Delivered)
         .count();
-    let (queued, untold) = (answer.told.len() - reached, texts(&answer.untold));
+    let queued = answer.told.len() - reached;
+    let untold = texts(&answer.untold);
     html! {
         b { (msg!("page-serve-leak-told", count = reached)) } " "
         @if queued > 0 { (msg!("page-serve-leak-queued", count = queued)) " " }

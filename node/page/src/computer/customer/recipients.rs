@@ -59,7 +59,8 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
                 .selected(sent.one("purpose")))
             (choice_group("recipients-column-gets", html! {
                 @for (name, selectors) in &offered {
-                    @let (id, value) = (format!("gets_{name}"), selectors.join(" "));
+                    @let id = format!("gets_{name}");
+                    @let value = selectors.join(" ");
                     (Choice::checkbox("gets", &id, &value)
                         .checked(sent.all("gets").contains(&value.as_str()))
                         .label(mention_theirs(selectors)))
@@ -108,7 +109,9 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
             section.part #recipients {
                 (subheading("recipients-hand-over"))
                 @for one in &all {
-                    @let (name, site, things) = (&one.name, &one.site, mention_theirs(&one.selectors));
+                    @let name = &one.name;
+                    @let site = &one.site;
+                    @let things = mention_theirs(&one.selectors);
                     p {
                         (msg!("recipients-may-get", name, site, things))
                         @if !one.passed.is_empty() { " " (msg!("recipients-last", day = one.passed_at)) }
@@ -124,7 +127,8 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
 
 /// The answer to a form is never refreshed, so it is reported once.
 async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (peer, name) = (open(&context, &id).await?, sent.one("to"));
+    let peer = open(&context, &id).await?;
+    let name = sent.one("to");
     let here = customer_path(&peer.id);
     let read = context
         .call_or_back(PassOn::new(&peer.id, name), &here)

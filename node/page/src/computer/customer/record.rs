@@ -118,7 +118,8 @@ pub fn beside(contact: &[FieldJson], things: &[Thing], lent: &[FieldJson]) -> Ma
 
 /// What the record has of a lent thing, and whether a part that both have differs.
 fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option<String>, bool) {
-    let (mut own, mut differs) = (Vec::new(), false);
+    let mut own = Vec::new();
+    let mut differs = false;
     for field in lent
         .iter()
         .filter(|field| thing.selectors.contains(&field.path))

@@ -51,10 +51,8 @@ pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
 }
 
 fn proposals(count: usize) -> Item {
-    let (title, line) = (
-        say_text(msg!("customers-propose", count)),
-        "customers-propose-how",
-    );
+    let title = say_text(msg!("customers-propose", count));
+    let line = "customers-propose-how";
     Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line)
         .cause(count)
         .lasting()
@@ -62,7 +60,8 @@ fn proposals(count: usize) -> Item {
 }
 
 fn request(request: &DueRequestJson) -> Item {
-    let (due, now) = (request.due.0, time_text::now());
+    let due = request.due.0;
+    let now = time_text::now();
     let (rank, id) = if due <= now {
         (Rank::Overdue, "customers-request-late")
     } else {

@@ -119,7 +119,8 @@ pub(super) async fn drop_file(context: PageContext) -> Response {
 
 /// Reads the payments of an upload. Returns `None` if it has none, and no table that might.
 fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
-    let (mut records, mut is_unsure) = (Vec::new(), false);
+    let mut records = Vec::new();
+    let mut is_unsure = false;
     for (file, _) in &upload.files {
         match file
             .content

@@ -37,7 +37,8 @@ pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Pag
 
 /// A form must name its file, since another tab may have uploaded others.
 pub(super) async fn answer(context: PageContext, place: String, sent: FormData) -> PageResult {
-    let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
+    let outcomes = last_outcomes(&context);
+    let place = place.parse().unwrap_or(usize::MAX);
     let outcome = outcomes
         .get(place)
         .filter(|outcome| outcome.name.trim() == sent.one("file"))

@@ -95,7 +95,8 @@ fn cells(table: &Understood) -> Markup {
 /// A guess at a column is preselected, since the payments show whether it is right. A guess at
 /// anything else is not.
 fn field(question: &Question, table: &Understood) -> Markup {
-    let (key, is_open) = (question.topic.key(), table.unsure.contains(&question.topic));
+    let key = question.topic.key();
+    let is_open = table.unsure.contains(&question.topic);
     if question.is_column() || question.topic == Topic::Kind {
         return html! { div.field {
             label for=(key) { (question.text) }
@@ -222,7 +223,8 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     else {
         return Ok(go("/import/done"));
     };
-    let (here, has_payments) = (path(place), is_payments(&map_of(&table)));
+    let here = path(place);
+    let has_payments = is_payments(&map_of(&table));
     let other = if table.readings.is_empty() {
         "page-table-no-payments"
     } else {

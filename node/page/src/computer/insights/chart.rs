@@ -40,7 +40,8 @@ pub struct Column {
 impl Column {
     /// The month that begins on `first`, with its figure among `periods`.
     pub fn month(first: Date, periods: &BTreeMap<Date, Decimal>) -> Self {
-        let (short, long) = (short_month(first), month(&locale(), first));
+        let short = short_month(first);
+        let long = month(&locale(), first);
         Self {
             short,
             long,

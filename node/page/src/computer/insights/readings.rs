@@ -47,7 +47,8 @@ pub(super) async fn lists(context: &PageContext, screen: &str) -> Result<Markup,
 
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure.
 pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
-    let (periods, last) = (series.periods(), series.last());
+    let periods = series.periods();
+    let last = series.last();
     let (count, step) = match by {
         SumPeriod::Day => (30, Span::new().days(1)),
         SumPeriod::Month => (12, Span::new().months(1)),

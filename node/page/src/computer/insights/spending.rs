@@ -45,7 +45,8 @@ impl View {
                 .ok()
         };
         if let Some(first) = first("year", "-01-01") {
-            let (chosen, beside) = (Period::year(first), Period::year(months_before(first, 12)));
+            let chosen = Period::year(first);
+            let beside = Period::year(months_before(first, 12));
             return Self {
                 chosen,
                 beside,
@@ -125,11 +126,9 @@ impl Spending {
                     .await?,
             ])
         };
-        let (categories, income, mut left_out) = (
-            pair("spend").await?,
-            pair(INCOME).await?,
-            pair(LEFT_OUT).await?,
-        );
+        let categories = pair("spend").await?;
+        let income = pair(INCOME).await?;
+        let mut left_out = pair(LEFT_OUT).await?;
         left_out
             .iter_mut()
             .for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
@@ -206,7 +205,8 @@ impl Spending {
                     @for one in (0..12).map(|later| months_before(first.first_of_year(), -later)) {
                         @let short = short_month(one);
                         @if self.months.contains(&one) {
-                            @let (month, name) = (Period::month(one), with_unseen(short.render(), one.year()));
+                            @let month = Period::month(one);
+                            @let name = with_unseen(short.render(), one.year());
                             (nav_link(month.insights(), view.chosen == month, name))
                         } @else {
                             span.soft aria-hidden="true" { (short) }
@@ -231,10 +231,8 @@ impl Spending {
         // A rare currency would otherwise have a title about nothing.
         let side =
             usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
-        let (period, amount) = (
-            [view.chosen, view.beside][side],
-            sum(&categories, side).unwrap_or_default(),
-        );
+        let period = [view.chosen, view.beside][side];
+        let amount = sum(&categories, side).unwrap_or_default();
         let figure = opens(&period.payments(unit), locale().money(amount.abs(), unit));
         html! {
             section.part {
@@ -352,7 +350,8 @@ impl Spending {
     }
 
     fn companies(&self, context: &PageContext, unit: &str) -> Markup {
-        let (all, shown) = (named(&self.payees, unit), shown_payees(context));
+        let all = named(&self.payees, unit);
+        let shown = shown_payees(context);
         let page = all
             .get(shown.start..shown.end.min(all.len()))
             .unwrap_or_default();
@@ -382,10 +381,8 @@ impl Spending {
                 .payments(&sum.unit)
                 .with("payee", &sum.group)
                 .with_some("category", category);
-            let (name, amount) = (
-                html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } },
-                number(&sum.value),
-            );
+            let name = html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } };
+            let amount = number(&sum.value);
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
             (
                 with_share(&name, amount, most),

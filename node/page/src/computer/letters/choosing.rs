@@ -175,7 +175,8 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
     let addressee = company
         .and_then(|known| known.relationship.as_deref())
         .unwrap_or(who);
-    let (right, text) = (chosen::<RightWord>(sent.one("right"))?, sent.one("text"));
+    let right = chosen::<RightWord>(sent.one("right"))?;
+    let text = sent.one("text");
     if company.is_some_and(|known| goes_over_allod(known, sent)) {
         match context
             .try_call(RequestRight::new(addressee, right).text(text))

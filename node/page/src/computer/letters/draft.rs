@@ -70,7 +70,8 @@ pub async fn replace_draft(
     letter: WriteLetter,
     sent: &FormData,
 ) -> Result<SentRequestJson, ClientError> {
-    let (made, draft) = (context.try_call(letter).await?, sent.one("draft"));
+    let made = context.try_call(letter).await?;
+    let draft = sent.one("draft");
     if find_draft(context, draft)
         .await?
         .is_some_and(|former| former.state == RequestState::Draft)

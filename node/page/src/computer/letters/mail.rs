@@ -13,7 +13,8 @@ use super::{below, file_link};
 use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, go, parts::*};
 
 pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (home, again) = (path(&id), sent.has("again"));
+    let home = path(&id);
+    let again = sent.has("again");
     let asked = SendLetter::new(id)
         .from(sent.one("from"))
         .fingerprint(sent.one("fingerprint"))
@@ -196,7 +197,8 @@ fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Mar
 
 /// What the user wrote back, and the way to reply where Allod has no mail of the company's.
 pub fn own_replies(view: &LetterJson) -> Markup {
-    let (lang, proceeding) = (lang(), &view.proceeding);
+    let lang = lang();
+    let proceeding = &view.proceeding;
     html! {
         @if proceeding.written_back().next().is_some() {
             section.part {

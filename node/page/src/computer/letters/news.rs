@@ -24,7 +24,8 @@ const AUTOMATIC_NEWS_DAYS: i64 = 7;
 
 /// The news of the most telling reply that the user has not dealt with.
 fn reply_news(view: &LetterJson) -> Option<Item> {
-    let (proceeding, lang) = (&view.proceeding, lang());
+    let proceeding = &view.proceeding;
+    let lang = lang();
     // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
     let is_news = |reply: &&LetterReply| {
         let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
@@ -56,10 +57,8 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
         ),
         _ => (Rank::NewCompany, "letter-news-stands"),
     };
-    let (title, line) = (
-        wording::say(view, lang, id, reply.day()),
-        wording::say(view, lang, line, reply.day()),
-    );
+    let title = wording::say(view, lang, id, reply.day());
+    let line = wording::say(view, lang, line, reply.day());
     let link = format!("{}#replies", path(&proceeding.request));
     let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
     let item = if reply.is_doubtful() {
@@ -76,11 +75,10 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
 
 /// The news that the user's own reply bounced, or may not have left.
 fn lost_reply_news(view: &LetterJson) -> Option<Item> {
-    let (own, lang) = (view.proceeding.lost_reply()?, lang());
-    let (title, line) = (
-        wording::own_reply_title(view, lang, own),
-        wording::subject(view, lang),
-    );
+    let own = view.proceeding.lost_reply()?;
+    let lang = lang();
+    let title = wording::own_reply_title(view, lang, own);
+    let line = wording::subject(view, lang);
     Some(Item::new(
         Rank::Overdue,
         title.render(),
@@ -121,7 +119,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     // `mail` says what is known of an email that may be the answer.
     let item = |request: &RequestJson, mail: Option<&'static str>| {
         let next = request.next.as_ref()?;
-        let (on, letter) = (next.on.known()?, request.letter.as_ref());
+        let on = next.on.known()?;
+        let letter = request.letter.as_ref();
         let is_late = letter.map_or(on < now, LetterJson::is_time);
         let rank = match next.what.known() {
             Some(NextStep::Send | NextStep::Resume) => Rank::Waits,
@@ -136,7 +135,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ if on < now.after(NEAR) => Rank::Due,
             _ => Rank::Ends,
         };
-        let (title, link) = (standing(&locale(), request), path(&request.request));
+        let title = standing(&locale(), request);
+        let link = path(&request.request);
         if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
             let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
             return Some(item.notice(title, "letter-next-send"));

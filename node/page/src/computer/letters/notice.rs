@@ -112,7 +112,8 @@ fn which_kind(
                 (meant(chosen, running))
                 div.choices {
                     @for kind in kinds {
-                        @let (word, is_guess) = (kind.word(), Some(kind) == known.guess);
+                        @let word = kind.word();
+                        @let is_guess = Some(kind) == known.guess;
                         @let choice = Choice::radio("kind", &word, &word).checked(is_guess).required(true);
                         @let title = say(format!("letter-kind-{word}"));
                         @if is_guess { (choice.titled(title, "letter-kind-guessed")) }
@@ -145,22 +146,22 @@ async fn cancel(
     running: &[ContractJson],
     card: &[FieldJson],
 ) -> PageResult {
-    let (lang, company) = (lang(), &known.company);
+    let lang = lang();
+    let company = &known.company;
     let contract = known
         .contracts
         .iter()
         .find(|one| known.contracts.len() == 1 || one.price == chosen.one("price"));
-    let (country, renews) = (
-        known.country.clone(),
-        contract.and_then(|contract| contract.renews),
-    );
+    let country = known.country.clone();
+    let renews = contract.and_then(|contract| contract.renews);
     let notice = ContractNotice {
         kind,
         country,
         renews,
         ..ContractNotice::default()
     };
-    let (rule, instead) = (contracts::rule(&notice), contracts::instead(&notice));
+    let rule = contracts::rule(&notice);
+    let instead = contracts::instead(&notice);
     let is_paper = contracts::paper_ways(&notice).is_some();
     let peer = match company.peer.as_deref().filter(|_| !is_paper) {
         Some(peer) => Some(context.peer(peer).await?).filter(|peer| !peer.needs_letters),
@@ -324,11 +325,9 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
 
 /// Notes the number and the recipient with the company, and then makes the request.
 async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
-    let (who, number, kind) = (
-        sent.one("who"),
-        sent.one("number"),
-        kind_of(sent).unwrap_or_default(),
-    );
+    let who = sent.one("who");
+    let number = sent.one("number");
+    let kind = kind_of(sent).unwrap_or_default();
     let known = find_company(context, who).await?;
     let (guessed_email, guessed_address) = sent.exact("guess").split_once(' ').unwrap_or_default();
     let [email, address] = [("email", guessed_email), ("address", guessed_address)]

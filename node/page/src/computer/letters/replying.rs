@@ -50,7 +50,8 @@ pub async fn preview(
 ) -> PageResult {
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
-    let (mut draft, mut fault) = (draft_of(&sent), None);
+    let mut draft = draft_of(&sent);
+    let mut fault = None;
     for (name, bytes) in files {
         match context
             .page
@@ -71,7 +72,9 @@ pub async fn preview(
 }
 
 pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (home, draft, by_hand) = (path(&id), draft_of(&sent), sent.has("by_hand"));
+    let home = path(&id);
+    let draft = draft_of(&sent);
+    let by_hand = sent.has("by_hand");
     if let Some(format) = sent.some("format") {
         return download(&context, &id, draft, format).await;
     }
@@ -148,7 +151,8 @@ async fn screen(
         }
         // The text stays in the form, and the files are chosen again.
         Err(error) => {
-            (context.said, is_ready) = (Some(late(context.refusal(&error)?)), false);
+            context.said = Some(late(context.refusal(&error)?));
+            is_ready = false;
             let blank = ReplyDraft {
                 reply: draft.reply.clone(),
                 ..ReplyDraft::default()
@@ -158,7 +162,8 @@ async fn screen(
                 .await?
         }
     };
-    let (peer, answered) = (&view.proceeding.who, view.proceeding.reply(&draft.reply));
+    let peer = &view.proceeding.who;
+    let answered = view.proceeding.reply(&draft.reply);
     let title = say_text(if is_ready {
         "letter-own-check"
     } else {
@@ -237,7 +242,8 @@ fn ways(
     draft: &ReplyDraft,
     shown: &ReplyPreviewJson,
 ) -> Markup {
-    let (to, missing) = (&shown.letter.email, letter_format::missing(&shown.letter));
+    let to = &shown.letter.email;
+    let missing = letter_format::missing(&shown.letter);
     let by_hand = html! {
         @if !to.is_empty() { (by_email(&shown.letter, !shown.files.is_empty())) }
         div.actions {

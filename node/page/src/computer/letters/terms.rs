@@ -10,7 +10,8 @@ use crate::{
 };
 
 pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
-    let (who, terms) = (wanted.one("who"), wanted.one("terms"));
+    let who = wanted.one("who");
+    let terms = wanted.one("terms");
     let letter = context
         .call(WriteTermsLetter::new(terms, who).lang(lang().as_str()))
         .await?;

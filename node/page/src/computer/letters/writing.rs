@@ -100,7 +100,8 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
 
 /// Previews a reminder or a complaint. Nothing is stored until the user confirms it.
 pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (asked, home) = (step_of(&id, &sent).dry_run(true), path(&id));
+    let asked = step_of(&id, &sent).dry_run(true);
+    let home = path(&id);
     let draft = context.call_or_back(&asked, &home).await?;
     let Some(view) = draft.request.letter.filter(|_| asked.what.is_letter()) else {
         return Ok(nothing_there(context).await);
@@ -158,12 +159,12 @@ fn screen(
     title: &str,
     controls: &Markup,
 ) -> Response {
-    let (proceeding, lang) = (&view.proceeding, lang());
-    let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
-    let (title, letter) = (
-        wording::say(view, lang, title, step.on),
-        step.letter.clone().unwrap_or_default(),
-    );
+    let proceeding = &view.proceeding;
+    let lang = lang();
+    let step = &proceeding.steps[place];
+    let enclosed = proceeding.enclosed(place);
+    let title = wording::say(view, lang, title, step.on);
+    let letter = step.letter.clone().unwrap_or_default();
     let missing = letter_format::missing(&letter);
     context.question(Tab::Companies, &title).response(html! {
         @if view.standing.state == RequestState::Draft { (way_back(view)) }
@@ -196,13 +197,12 @@ fn screen(
 
 /// Renders what the user must know before the letter goes out.
 fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
-    let (lang, notice) = (
-        lang(),
-        view.proceeding
-            .notice
-            .as_ref()
-            .filter(|_| step.what == StepKind::Request),
-    );
+    let lang = lang();
+    let notice = view
+        .proceeding
+        .notice
+        .as_ref()
+        .filter(|_| step.what == StepKind::Request);
     html! {
         @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
         @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }
@@ -298,17 +298,17 @@ fn downloads(view: &LetterJson, place: usize, best: &str) -> Markup {
 /// Offers the newest letter in the chosen format, and asks when it was sent.
 pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
     let view = load(&context, &id).await?;
-    let (proceeding, home) = (&view.proceeding, path(&id));
+    let proceeding = &view.proceeding;
+    let home = path(&id);
     let place = proceeding.newest();
-    let (step, before) = (&proceeding.steps[place], proceeding.sent(place));
+    let step = &proceeding.steps[place];
+    let before = proceeding.sent(place);
     let by = step_of(&id, &sent)
         .by
         .or(before.and_then(|step| step.by))
         .unwrap_or(Medium::Email);
-    let (paper, letter) = (
-        standing::paper_ways(proceeding, place),
-        step.letter.clone().unwrap_or_default(),
-    );
+    let paper = standing::paper_ways(proceeding, place);
+    let letter = step.letter.clone().unwrap_or_default();
     let by = paper
         .filter(|ways| !ways.contains(&by))
         .map_or(by, |ways| ways[0]);

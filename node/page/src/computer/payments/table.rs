@@ -79,11 +79,10 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
 /// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so
 /// it needs one.
 fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
-    let (back, category) = (context.here.to_string(), payment.category.as_str());
-    let (name, is_spent) = (
-        group_name(&locale(), category),
-        Flow::of(category) == Flow::Spending,
-    );
+    let back = context.here.to_string();
+    let category = payment.category.as_str();
+    let name = group_name(&locale(), category);
+    let is_spent = Flow::of(category) == Flow::Spending;
     match &payment.payee {
         _ if category.is_empty() => say("payments-in-no-sum"),
         payee if payment.credit => {

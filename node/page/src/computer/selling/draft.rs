@@ -156,13 +156,11 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         ),
         ("price-currency", &file.price.currency),
     ]);
-    let (price, mut rest) = (
-        file.price,
-        Rest {
-            asks: file.asks,
-            ..Rest::default()
-        },
-    );
+    let price = file.price;
+    let mut rest = Rest {
+        asks: file.asks,
+        ..Rest::default()
+    };
     for (name, amount) in [
         ("price-once", &price.once),
         ("price-monthly", &price.monthly),
@@ -248,10 +246,8 @@ mod tests {
     #[test]
     fn changing_an_offer_in_the_form_loses_nothing_of_its_file() {
         let night = json!({ "from": "22:00", "to": "06:00", "kwh": "0.120" });
-        let (weekend, meter) = (
-            json!({ "days": [6, 7], "kwh": "0.1" }),
-            json!({ "hours": "meter", "kwh": "0.15" }),
-        );
+        let weekend = json!({ "days": [6, 7], "kwh": "0.1" });
+        let meter = json!({ "hours": "meter", "kwh": "0.15" });
         for (rates, is_shown) in [
             (json!([night]), true),
             (json!([meter]), true),

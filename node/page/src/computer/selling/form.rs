@@ -163,7 +163,8 @@ impl Form<'_> {
         html! {
             (aside("offers-form-facts-how"))
             @for fact in facts::of(self.category) {
-                @let (name, label) = (format!("facts-{}", fact.name), fact.label(lang()).render());
+                @let name = format!("facts-{}", fact.name);
+                @let label = fact.label(lang()).render();
                 @match fact.of {
                     Type::Boolean => (select(self.sent, &name, label, &answers, false)),
                     Type::Text => (self.input(&name, "text", label)),
@@ -249,10 +250,8 @@ pub fn span(typed: &str) -> String {
 /// A new form. The currency and the areas are those of the newest standing offer.
 pub fn empty(selling: &SellingJson, name: &str) -> FormData {
     let last = selling.standing.last().map(OfferFile::of);
-    let (zone, last_day) = (
-        jiff::tz::TimeZone::system(),
-        locale().day_ahead(30).to_string(),
-    );
+    let zone = jiff::tz::TimeZone::system();
+    let last_day = locale().day_ahead(30).to_string();
     FormData::of(&[
         ("name", name),
         (

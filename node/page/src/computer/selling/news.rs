@@ -26,10 +26,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 fn waiting(selling: &SellingJson) -> Option<Item> {
-    let (title, line) = (
-        say_text(msg!("offers-today-wishes", count = selling.unanswered)),
-        "offers-today-how",
-    );
+    let title = say_text(msg!("offers-today-wishes", count = selling.unanswered));
+    let line = "offers-today-how";
     let item = Item::new(
         Rank::Waits,
         title.render(),

@@ -158,7 +158,8 @@ async fn answering(
     id: &str,
     tried: Option<(&FormData, &Mistake)>,
 ) -> PageResult {
-    let (selling, (wish, category)) = (selling(context).await?, open(context, id).await?);
+    let selling = selling(context).await?;
+    let (wish, category) = open(context, id).await?;
     let empty = form::empty(&selling, &say_text("offers-plain-name"));
     let (sent, wrong) = tried.unzip();
     let sent = sent.unwrap_or(&empty);

@@ -42,10 +42,8 @@ impl Guesses {
             under_way,
         } = &mut *locked(&self.0);
         under_way.retain(|_, held| Arc::strong_count(held) > 1);
-        let (held, key) = (
-            Arc::clone(under_way.entry(from).or_default()),
-            key(from, name),
-        );
+        let held = Arc::clone(under_way.entry(from).or_default());
+        let key = key(from, name);
         let (count, last) = attempts.get(&key).copied().unwrap_or((0, now));
         let wait = count
             .checked_sub(FREE)
@@ -81,7 +79,8 @@ mod tests {
 
     #[test]
     fn a_guesser_waits_ever_longer_and_keeps_nobody_else_out() {
-        let (guesses, now) = (Guesses::default(), Instant::now());
+        let guesses = Guesses::default();
+        let now = Instant::now();
         let [stranger, tablet] = [[10, 0, 0, 9], [10, 0, 0, 2]].map(IpAddr::from);
         assert_eq!(
             (0..50)

@@ -70,8 +70,10 @@ fn replaced<'s>(
     name: &str,
     instead: impl Fn(&str, &str, &'s str) -> Option<&'s str>,
 ) -> String {
-    let (opening, closing) = (format!("<{name}"), format!("</{name}>"));
-    let (mut kept, mut copied) = (String::new(), 0);
+    let opening = format!("<{name}");
+    let closing = format!("</{name}>");
+    let mut kept = String::new();
+    let mut copied = 0;
     for (start, _) in screen.match_indices(&opening) {
         let rest = &screen[start..];
         let element = rest

@@ -38,7 +38,8 @@ fn paid(on: i64, amount: i64, quotes: &[&str]) -> Debit {
 
 /// What is left of each debt.
 fn left(papers: &[Document], debits: &[Debit], joins: &Joins) -> Vec<i64> {
-    let (debts, paid) = (group(papers.to_vec(), joins), paying(debits.to_vec()));
+    let debts = group(papers.to_vec(), joins);
+    let paid = paying(debits.to_vec());
     let verdicts = judge(&debts, &paid, &Confirmations::default());
     debts
         .iter()
@@ -49,11 +50,10 @@ fn left(papers: &[Document], debits: &[Debit], joins: &Joins) -> Vec<i64> {
 
 #[test]
 fn corrections_credit_notes_and_reminders_change_one_debt() {
-    let (first, none) = (invoice(0, 100), Joins::default());
-    let (correction, reminder) = (
-        later(3, 130, Some(Subtype::Correction)),
-        later(40, 105, Some(Subtype::Reminder)),
-    );
+    let first = invoice(0, 100);
+    let none = Joins::default();
+    let correction = later(3, 130, Some(Subtype::Correction));
+    let reminder = later(40, 105, Some(Subtype::Reminder));
     let marked = Document {
         paid_by: BY_HAND.to_owned(),
         ..first.clone()
@@ -118,7 +118,9 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
 
 #[test]
 fn part_payments_prepayments_discounts_and_other_currencies_count() {
-    let (first, none, number) = (invoice(0, 100), Joins::default(), ["F2027000"]);
+    let first = invoice(0, 100);
+    let none = Joins::default();
+    let number = ["F2027000"];
     let prepaid = Document {
         payable: Some(40.into()),
         ..first.clone()
@@ -200,7 +202,8 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
 
 #[test]
 fn a_strangers_paper_changes_no_bill_until_she_says_so() {
-    let (first, mut joins) = (invoice(0, 100), Joins::default());
+    let first = invoice(0, 100);
+    let mut joins = Joins::default();
     for origin in [
         Origin::Mail("ondelle.xyz".to_owned()),
         Origin::Unconfirmed,
@@ -290,7 +293,8 @@ fn a_guessed_number_that_each_month_has_joins_no_bills() {
         guessed: vec!["reference".to_owned()],
         ..invoice(on, 20)
     };
-    let (papers, none) = ([monthly(0), monthly(30), monthly(60)], Joins::default());
+    let papers = [monthly(0), monthly(30), monthly(60)];
+    let none = Joins::default();
     assert_eq!(
         left(&papers, &[paid(33, 20, &["KUNDE77012"])], &none)
             .iter()

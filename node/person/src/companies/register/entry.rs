@@ -107,7 +107,8 @@ impl Entry {
         self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
         self.is_listed &= !self.is_aside;
         if let Some(category) = all().find_map(|said| said.category) {
-            (self.guess.category, self.guess.category_guessed) = (Some(category.to_owned()), false);
+            self.guess.category = Some(category.to_owned());
+            self.guess.category_guessed = false;
         }
         self.put_in_order();
     }
@@ -166,7 +167,8 @@ impl Entry {
     /// name to itself.
     pub fn merge(&self, who: &Self) -> Correction {
         let change = Change::Merge(vec![self.name.clone(), who.name.clone()]);
-        let (mut merge, other) = (self.correction(change.clone()), who.correction(change));
+        let mut merge = self.correction(change.clone());
+        let other = who.correction(change);
         if merge.keys.is_empty() {
             merge.name = other.name;
         }
@@ -315,7 +317,8 @@ pub async fn undo(api: &Api, correction: &Correction) -> Reply<()> {
 }
 
 fn record(name: &str, ending: &str) -> String {
-    let (mut id, key) = (record_name(name), key(name));
+    let mut id = record_name(name);
+    let key = key(name);
     // A long name is cut short in an id, and another one may begin the same way.
     if self::key(&id) != key {
         id = format!("{id}-{:x}", fingerprint(key.as_bytes()));

@@ -125,10 +125,8 @@ fn unit(home: &Path, words: &[String]) -> String {
 }
 
 fn desktop_entry(words: &[String]) -> String {
-    let (program, line) = (
-        &words[0],
-        quoted(words, &['\\', '"', '`', '$']).replace('%', "%%"),
-    );
+    let program = &words[0];
+    let line = quoted(words, &['\\', '"', '`', '$']).replace('%', "%%");
     format!(
         "[Desktop Entry]\nType=Application\nName=Allod\nIcon=allod\nTryExec={program}\nExec={line}\nTerminal=false\n"
     )
@@ -137,10 +135,8 @@ fn desktop_entry(words: &[String]) -> String {
 
 fn plist(name: &str, words: &[String]) -> String {
     let string = |text: &str| format!("<string>{}</string>", crate::desktop::escaped(text));
-    let (label, arguments) = (
-        string(name),
-        words.iter().map(|word| string(word)).collect::<String>(),
-    );
+    let label = string(name);
+    let arguments = words.iter().map(|word| string(word)).collect::<String>();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<plist version=\"1.0\"><dict><key>Label</key>{label}\
          <key>ProgramArguments</key><array>{arguments}</array><key>RunAtLoad</key><true/>\

@@ -150,7 +150,8 @@ impl Shard {
             id,
             position,
         } = &mut *lock(&self.writer);
-        let (shard, states) = (i32::from(self.number), (row.state.as_str(), state.as_str()));
+        let shard = i32::from(self.number);
+        let states = (row.state.as_str(), state.as_str());
         let parameters: Parameters<'_> = &[&shard, id, &row.position, &next, &states.0, &states.1];
         let began = (Instant::now(), SystemTime::now());
         let rows = self.send(session, schema::TAKE_OVER, parameters)?;
@@ -178,7 +179,9 @@ impl Shard {
     }
 
     pub(in crate::postgres) fn commit(&self, change: &Change<'_>) -> Result<(), Ended> {
-        let (mut keys, mut values, mut deleted) = (Vec::new(), Vec::new(), Vec::new());
+        let mut keys = Vec::new();
+        let mut values = Vec::new();
+        let mut deleted = Vec::new();
         for (key, value) in change.batch.into_iter().flat_map(Batch::writes) {
             match value {
                 Some(value) => {
@@ -193,10 +196,8 @@ impl Shard {
                 .secret
                 .seal(column, &self.number.to_string(), plain)
         };
-        let (vault, state) = (
-            change.vault.map(|vault| sealed("vault", vault)),
-            change.state.map(State::as_str),
-        );
+        let vault = change.vault.map(|vault| sealed("vault", vault));
+        let state = change.state.map(State::as_str);
         let writer = &mut *lock(&self.writer);
         let notice = {
             let mut known = self.known();
@@ -208,7 +209,8 @@ impl Shard {
                 )
             })
         };
-        let (shard, next) = (i32::from(self.number), writer.position + 1);
+        let shard = i32::from(self.number);
+        let next = writer.position + 1;
         let parameters: Parameters<'_> = &[
             &shard, &writer.id, &next, &keys, &values, &deleted, &vault, &notice, &state,
         ];
@@ -241,10 +243,8 @@ impl Shard {
             id,
             position,
         } = &mut *lock(&self.writer);
-        let (shard, limit) = (
-            i32::from(self.number),
-            i64::try_from(limit).unwrap_or(i64::MAX),
-        );
+        let shard = i32::from(self.number);
+        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
         let row = self.send_fenced(session, (id, *position), schema::READ, parameters)?;
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
@@ -277,10 +277,8 @@ impl Shard {
             id,
             position,
         } = &mut *lock(&self.writer);
-        let (shard, limit) = (
-            i32::from(self.number),
-            i64::try_from(limit).unwrap_or(i64::MAX),
-        );
+        let shard = i32::from(self.number);
+        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
         let row = self.send_fenced(session, (id, *position), schema::COUNT_RANGE, parameters)?;
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
@@ -312,7 +310,8 @@ impl Shard {
         self: &Arc<Self>,
         ranges: Ranges,
     ) -> Receiver<Fetch> {
-        let (shard, (sender, receiver)) = (Arc::clone(self), mpsc::channel());
+        let shard = Arc::clone(self);
+        let (sender, receiver) = mpsc::channel();
         let (id, position) = {
             let writer = lock(&self.writer);
             (writer.id.clone(), writer.position)
@@ -346,7 +345,8 @@ impl Shard {
         positions: RangeInclusive<i64>,
         send: impl FnOnce(Parameters<'_>) -> T,
     ) -> T {
-        let (shard, (first, last)) = (i32::from(self.number), positions.into_inner());
+        let shard = i32::from(self.number);
+        let (first, last) = positions.into_inner();
         // The row beyond the last one tells whether there are more.
         let limits = Vec::from_iter(
             limits

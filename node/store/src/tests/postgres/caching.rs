@@ -20,7 +20,8 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
     let shard = site.writer();
     let mut store = PostgresStore::new(shard.clone());
     let read = |store: &PostgresStore| {
-        let (there, absent) = (store.get(b"a1").unwrap(), store.get(b"d2").unwrap());
+        let there = store.get(b"a1").unwrap();
+        let absent = store.get(b"d2").unwrap();
         (
             there.is_some(),
             absent.is_some(),
@@ -54,14 +55,16 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
         takes_over(&Shard::new(site.database.clone(), 1, &site.home(), PATIENT).unwrap());
     let shard = site.writer();
     let mut store = PostgresStore::with_cache(shard.clone(), 12_000);
-    let (mut rng, mut model) = (TestRng(0x9E37_79B9_7F4A_7C15), BTreeMap::new());
+    let mut rng = TestRng(0x9E37_79B9_7F4A_7C15);
+    let mut model = BTreeMap::new();
     let any_key = |rng: &mut TestRng| {
         Vec::from_iter((0..=rng.below(3)).map(|_| [0, 1, 2, 9, 0xFD, 0xFF][rng.below(6)]))
     };
     let mut others = BTreeMap::new();
     for step in 0..6_000_u32 {
-        let (key, value, mut batch) =
-            (any_key(&mut rng), step.to_be_bytes().to_vec(), Batch::new());
+        let key = any_key(&mut rng);
+        let value = step.to_be_bytes().to_vec();
+        let mut batch = Batch::new();
         match rng.below(40) {
             0 => {
                 other.commit(&put(&key, &value)).unwrap();
@@ -82,7 +85,8 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
                 "step {step}"
             ),
             _ => {
-                let (prefix, limit) = (&key[..rng.below(key.len() + 1)], 1 + rng.below(8));
+                let prefix = &key[..rng.below(key.len() + 1)];
+                let limit = 1 + rng.below(8);
                 let after = (rng.below(2) == 0).then_some(&key[..]);
                 let wanted = model
                     .iter()

@@ -24,7 +24,8 @@ const COUNT: &[u8] = b"count";
 /// The commit with this number. It overwrites, adds and deletes rows, and is too long for one
 /// packet.
 fn batch(number: u32) -> Batch {
-    let (mut batch, bytes) = (Batch::new(), number.to_be_bytes());
+    let mut batch = Batch::new();
+    let bytes = number.to_be_bytes();
     batch.put(COUNT.to_vec(), bytes.to_vec());
     (0..4).for_each(|row| batch.put(vec![1, row], bytes.repeat(usize::from(row) * 3_000)));
     batch.put([&[2], &bytes[..]].concat(), Vec::new());
@@ -43,7 +44,8 @@ fn count(store: &PostgresStore) -> u32 {
 /// Takes over, and checks that the rows are exactly what some number of commits leave. Returns that
 /// number.
 fn whole_commits(site: &Site) -> u32 {
-    let (store, mut all) = (PostgresStore::new(site.writer()), Batch::new());
+    let store = PostgresStore::new(site.writer());
+    let mut all = Batch::new();
     (1..=count(&store)).for_each(|number| all.append(batch(number)));
     let wanted = all
         .writes()
@@ -74,7 +76,8 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
         return;
     }
     let site = Site::new();
-    let (home, mut rng) = (site.home(), TestRng(0x2545_F491_4F6C_DD1D));
+    let home = site.home();
+    let mut rng = TestRng(0x2545_F491_4F6C_DD1D);
     fs::write(
         home.join("database"),
         format!("{} {}", site.port, site.name),
@@ -103,7 +106,8 @@ fn a_server_that_is_killed_loses_nothing_that_was_acknowledged_and_its_writer_go
     let mut server = Server::own();
     let site = Site::on(&server);
     let mut store = PostgresStore::new(site.writer());
-    let (acknowledged, is_over) = (AtomicU32::new(0), AtomicBool::new(false));
+    let acknowledged = AtomicU32::new(0);
+    let is_over = AtomicBool::new(false);
     thread::scope(|scope| {
         let writer = scope.spawn(|| {
             while !is_over.load(SeqCst) {

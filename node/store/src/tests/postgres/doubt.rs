@@ -45,7 +45,8 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
     for (cut, rows) in [(Cut::Before, "0"), (Cut::After, "1")] {
         let site = Site::new();
         let (proxy, shard, commit) = in_doubt(&site, cut);
-        let (first_was_sent, position) = (Instant::now(), site.position());
+        let first_was_sent = Instant::now();
+        let position = site.position();
         until("more attempts", || shard.calls().retries.load(Relaxed) >= 4);
         assert_eq!(
             (site.sql.run(ROWS).as_str(), commit.is_finished()),
@@ -147,7 +148,8 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
         }
         !waiting().is_empty()
     });
-    let (first, confirmed) = (waiting(), shard.calls().commits.load(Relaxed));
+    let first = waiting();
+    let confirmed = shard.calls().commits.load(Relaxed);
     site.sql.run(&format!("SELECT pg_cancel_backend({first})"));
     until("the second attempt", || {
         commit.is_finished() || ![first.as_str(), ""].contains(&waiting().as_str())

@@ -45,10 +45,8 @@ impl Proxy {
         let shared = proxy.shared.clone();
         thread::spawn(move || {
             for client in listener.incoming().flatten() {
-                let (server, shared) = (
-                    TcpStream::connect(("127.0.0.1", server_port)).unwrap(),
-                    shared.clone(),
-                );
+                let server = TcpStream::connect(("127.0.0.1", server_port)).unwrap();
+                let shared = shared.clone();
                 thread::spawn(move || shared.pass(&client, &server));
             }
         });

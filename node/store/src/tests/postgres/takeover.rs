@@ -20,7 +20,8 @@ use crate::{
 fn a_race_of_standbys_has_one_winner() {
     let site = Site::new();
     for round in 0..8 {
-        let (standbys, start) = ([(); 4].map(|()| site.node(PATIENT)), Barrier::new(4));
+        let standbys = [(); 4].map(|()| site.node(PATIENT));
+        let start = Barrier::new(4);
         thread::scope(|scope| {
             for standby in &standbys {
                 standby.look().unwrap();
@@ -82,7 +83,8 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
         lease: Duration::from_millis(500),
         ..PATIENT
     };
-    let (writer, standby) = (site.node_through(proxy.port, quick), site.node(PATIENT));
+    let writer = site.node_through(proxy.port, quick);
+    let standby = site.node(PATIENT);
     takes_over(&writer);
     writer.tell(|notice| notice.customers = 7);
     until("a heartbeat with the notice", || {
@@ -103,16 +105,15 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
 #[test]
 fn the_time_of_an_outage_does_not_count_against_the_writer() {
     let site = Site::new();
-    let (proxy, takeover) = (Proxy::before(site.port), Duration::from_secs(2));
-    let (_writer, standby) = (
-        site.writer(),
-        site.node_through(
-            proxy.port,
-            Pace {
-                takeover,
-                ..PATIENT
-            },
-        ),
+    let proxy = Proxy::before(site.port);
+    let takeover = Duration::from_secs(2);
+    let _writer = site.writer();
+    let standby = site.node_through(
+        proxy.port,
+        Pace {
+            takeover,
+            ..PATIENT
+        },
     );
     assert!(matches!(standby.watch(), Ok(Watched::Still)));
     proxy.set_down(true);
@@ -127,7 +128,8 @@ fn the_time_of_an_outage_does_not_count_against_the_writer() {
 #[test]
 fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_home_does() {
     let site = Site::new();
-    let (home, copy) = (site.home(), site.home());
+    let home = site.home();
+    let copy = site.home();
     let mut store = takes_over(&site.node_in(&home, PATIENT));
     std::fs::copy(home.join(MARKS_FILE), copy.join(MARKS_FILE)).unwrap();
     (0..2).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
@@ -144,7 +146,8 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
 #[test]
 fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
     let site = Site::new();
-    let (home, killed) = (site.home(), Sql::to(&target(site.port, &site.name)));
+    let home = site.home();
+    let killed = Sql::to(&target(site.port, &site.name));
     takes_over(&site.node_in(&home, PATIENT));
     killed.run("BEGIN; UPDATE allod_store.shard SET position = position + 1");
     let restart = site.node_in(&home, PATIENT);
@@ -169,7 +172,8 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
         let site = Site::new();
         site.add_shard(1);
         let home = site.home();
-        let (writer, standby) = (site.node_in(&home, PATIENT), site.node(PATIENT));
+        let writer = site.node_in(&home, PATIENT);
+        let standby = site.node(PATIENT);
         let other = Shard::new(Arc::clone(&site.database), 1, &site.home(), PATIENT).unwrap();
         let mut store = takes_over(&writer);
         (0..4).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
@@ -213,7 +217,8 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
 #[test]
 fn a_commit_that_was_read_but_never_confirmed_may_be_lost_and_a_shard_may_not() {
     let site = Site::new();
-    let (mut store, standby) = (PostgresStore::new(site.writer()), site.node(PATIENT));
+    let mut store = PostgresStore::new(site.writer());
+    let standby = site.node(PATIENT);
     site.sql
         .run("UPDATE allod_store.shard SET position = position + 1");
     standby.look().unwrap();

@@ -171,14 +171,17 @@ proptest! {
         is_companys: bool,
     ) {
         let kind = if is_companys { NodeKind::Vendor } else { NodeKind::Person };
-        let (mut ours, mut twin) = (home(kind), home(kind));
+        let mut ours = home(kind);
+        let mut twin = home(kind);
         for (file, removes) in turns {
             let mut items = file.get(&files).clone();
             items.iter_mut().filter(|_| !is_companys).for_each(|item| item.about = None);
             let page = planned(&mut ours, &items, false);
-            let (same, source) = (page.items.clone(), page.source.clone());
+            let same = page.items.clone();
+            let source = page.source.clone();
             let matched = ImportPage { items: same, source, ..ImportPage::default() };
-            let (one, other) = (takes(&mut ours, page), takes(&mut twin, matched));
+            let one = takes(&mut ours, page);
+            let other = takes(&mut twin, matched);
             prop_assert_eq!((one.counts, one.stay_removed), (other.counts, other.stay_removed));
             prop_assert_eq!(one.brought, other.brought);
             prop_assert_eq!(rows(&mut ours), rows(&mut twin));
@@ -217,7 +220,8 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     };
     assert_eq!(imports(&mut ours, &[moved]).counts, counts(0, 1));
 
-    let (import, mut after) = (first.so_far.import.unwrap().long(), None);
+    let import = first.so_far.import.unwrap().long();
+    let mut after = None;
     for is_last in [false, true] {
         let undo = command::UndoImport {
             import: import.clone(),
@@ -250,10 +254,8 @@ fn a_matched_card_does_not_take_the_path_of_a_settled_one() {
         )
     };
     // The order of two tags is by chance, so several names are tried.
-    let (mut ours, names) = (
-        home(NodeKind::Person),
-        ["ann", "bo", "cy", "di", "ed", "flo", "gus", "hal"],
-    );
+    let mut ours = home(NodeKind::Person);
+    let names = ["ann", "bo", "cy", "di", "ed", "flo", "gus", "hal"];
     imports(&mut ours, &names.map(|name| card(name, name)));
     let namesakes = names.map(|name| {
         [
@@ -285,11 +287,10 @@ fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
 
     for (number, column) in [(3, "transaction/*/amount"), (4, "transaction/*/id")] {
         let mut ours = home(NodeKind::Person);
-        let (selectors, purpose) = (
-            vec![column.parse().unwrap()],
-            Purpose::parse("delivery").unwrap(),
-        );
-        let (peer, mode) = ("shop".to_owned(), Mode::Follow);
+        let selectors = vec![column.parse().unwrap()];
+        let purpose = Purpose::parse("delivery").unwrap();
+        let peer = "shop".to_owned();
+        let mode = Mode::Follow;
         let lending = Lending {
             peer,
             selectors,

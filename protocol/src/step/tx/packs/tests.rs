@@ -196,7 +196,8 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
         stored[100] ^= 1;
         home.0.0.extend((!is_lost).then_some((at, stored)));
         home.step(|tx| {
-            let (inside, outside) = (key(0, place * 5 + 2), key(0, (place * 5 + 7) % 40));
+            let inside = key(0, place * 5 + 2);
+            let outside = key(0, (place * 5 + 7) % 40);
             assert!(matches!(
                 tx.packed::<Note>(&inside),
                 Err(StoreFault::Damaged { .. })

@@ -80,12 +80,10 @@ fn office() -> Office {
 
 impl World {
     pub fn new() -> Self {
-        let (now, offices, boxes, dead) = (
-            Instant::now(),
-            [office(), office()],
-            BTreeMap::new(),
-            BTreeSet::new(),
-        );
+        let now = Instant::now();
+        let offices = [office(), office()];
+        let boxes = BTreeMap::new();
+        let dead = BTreeSet::new();
         Self {
             now,
             offices,
@@ -152,7 +150,8 @@ impl World {
     }
 
     pub fn request(&mut self, who: usize, link: Link, id: u64) {
-        let (outbound_id, channel) = (OutboundId(id), Channel::Session);
+        let outbound_id = OutboundId(id);
+        let channel = Channel::Session;
         self.command(
             who,
             LinkCommand::Request {
@@ -312,10 +311,8 @@ impl World {
     fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> Mail {
         let mut mail = Mail::default();
         for (secret, after) in boxes {
-            let (name, after) = (
-                HEXLOWER.encode(&secret.name().0),
-                after.as_ref().map_or(0, |at| at.parse().unwrap()),
-            );
+            let name = HEXLOWER.encode(&secret.name().0);
+            let after = after.as_ref().map_or(0, |at| at.parse().unwrap());
             match self.boxes.get(&(market.clone(), secret.name())) {
                 None => mail.missing.push(name),
                 Some(posts) if posts.len() > after => {

@@ -69,7 +69,8 @@ pub(super) fn unit_of(plain: &str) -> &'static str {
 /// Whether these are titles that only a meter's table has.
 pub(in crate::import::csv) fn are_meters_titles(titles: &StringRecord) -> bool {
     let is_telling = |title: &str| {
-        let (plain, sort) = (plain_title(title), Sort::of(title));
+        let plain = plain_title(title);
+        let sort = Sort::of(title);
         let is_own = [
             "meterstand",
             "zahlerstand",
@@ -123,11 +124,14 @@ impl Table<'_> {
         };
         let (quantities, uncounted) = self.quantities(&times);
         if let Some(named) = self.columns.of("amount") {
-            (self.columns.0[named].name, self.columns.0[named].is_amount) = (None, false);
+            self.columns.0[named].name = None;
+            self.columns.0[named].is_amount = false;
         }
         for index in quantities.iter().flat_map(|quantity| &quantity.columns) {
             let column = &mut self.columns.0[*index];
-            (column.name, column.value_type, column.is_amount) = (None, Some(Type::Decimal), true);
+            column.name = None;
+            column.value_type = Some(Type::Decimal);
+            column.is_amount = true;
             // No country that writes a decimal comma puts the month first.
             if column.numbers.point() == Some(',') {
                 self.map.days.get_or_insert(DayOrder::Dmy);
@@ -195,7 +199,8 @@ impl Table<'_> {
 
     /// The columns that are counted, and those of which nothing says that they need not be.
     fn quantities(&mut self, times: &Times) -> (Vec<Quantity>, Vec<usize>) {
-        let (columns, words) = (&self.columns, &WORDS.meters);
+        let columns = &self.columns;
+        let words = &WORDS.meters;
         let said = columns
             .of("amount")
             .filter(|_| self.map.has_column("amount"));
@@ -260,7 +265,8 @@ impl Table<'_> {
             .into_iter()
             .sorted_by_cached_key(group)
             .chunk_by(group);
-        let (mut quantities, mut is_unsure) = (Vec::new(), false);
+        let mut quantities = Vec::new();
+        let mut is_unsure = false;
         for (_, group) in &groups {
             let group = Vec::from_iter(group);
             let is_counter = |index: usize| words.counter.are_in(&columns.0[index].plain);

@@ -45,10 +45,8 @@ impl Table<'_> {
             .filter(|one| one.has_time && one.date.is_some() && meter.times.comes_twice(one.from))
         {
             if !seen.insert((key(one), one.from)) {
-                (one.from, one.to) = (
-                    one.from.saturating_add(HOUR).unwrap_or(one.from),
-                    one.to.and_then(|to| to.checked_add(HOUR).ok()),
-                );
+                one.from = one.from.saturating_add(HOUR).unwrap_or(one.from);
+                one.to = one.to.and_then(|to| to.checked_add(HOUR).ok());
             }
         }
         all.sort_by_key(|one| (key(one), one.from));
@@ -63,10 +61,8 @@ impl Table<'_> {
             Some(Counts::Surely) => *self.map.values.get_or_insert(Values::Counter),
             _ => *self.map.values.get_or_insert(Values::Intervals),
         };
-        let (has_counters, mut used) = (
-            counts.iter().any(|counts| *counts != Counts::No),
-            Vec::new(),
-        );
+        let has_counters = counts.iter().any(|counts| *counts != Counts::No);
+        let mut used = Vec::new();
         let has_use = all.iter().any(|one| !one.amount.is_zero());
         for (series, counts) in all
             .chunk_by_mut(|one, next| key(one) == key(next))
@@ -107,7 +103,8 @@ impl Table<'_> {
             )
         };
         all.sort_by_cached_key(key);
-        let (count, mut unexplained) = (all.len(), 0);
+        let count = all.len();
+        let mut unexplained = 0;
         all.dedup_by(|next, kept| {
             let is_same_time = next.from == kept.from && key(next) == key(kept);
             unexplained += usize::from(
@@ -202,7 +199,8 @@ fn counts(series: &[Reading]) -> Counts {
 /// What a counter gained from each row to the next.
 fn differences(series: &[Reading], meter: &Meter, left_out: &mut Readings) -> Vec<Reading> {
     let mut used = Vec::new();
-    let (mut before, mut rest) = (&series[0], series[1..].iter().peekable());
+    let mut before = &series[0];
+    let mut rest = series[1..].iter().peekable();
     while let Some(now) = rest.next() {
         if now.amount < before.amount {
             left_out.insert(now.line, Err(Reason::CounterFell {}));
@@ -214,10 +212,8 @@ fn differences(series: &[Reading], meter: &Meter, left_out: &mut Readings) -> Ve
         } else if let (from, to) = (before.to.unwrap_or(before.from), now.to.unwrap_or(now.from))
             && from < to
         {
-            let (amount, date) = (
-                now.amount - before.amount,
-                now.date.map(|_| meter.times.day(from)),
-            );
+            let amount = now.amount - before.amount;
+            let date = now.date.map(|_| meter.times.day(from));
             used.push(Reading {
                 from,
                 to: Some(to),
@@ -269,7 +265,8 @@ fn as_intervals(series: &mut [Reading], meter: &Meter) {
             one.amount = (one.amount * Decimal::from(watts * length.as_secs())
                 / Decimal::from(3_600_000))
             .round_dp(6);
-            (one.to, one.sort.unit) = (one.from.checked_add(length).ok(), "kWh");
+            one.to = one.from.checked_add(length).ok();
+            one.sort.unit = "kWh";
         }
         match one.sort.mark().is_empty() {
             true if is_net => one.sort.direction = NET,

@@ -61,11 +61,9 @@ fn clock(text: &str) -> Option<SignedDuration> {
         .next()?
         .split(':')
         .map(|part| part.parse::<u8>().ok().map(i64::from));
-    let (hour, minute, second) = (
-        parts.next()??,
-        parts.next()??,
-        parts.next().unwrap_or(Some(0))?,
-    );
+    let hour = parts.next()??;
+    let minute = parts.next()??;
+    let second = parts.next().unwrap_or(Some(0))?;
     let hour = match half.replace('.', "").as_str() {
         "" => hour,
         "am" => hour % 12,
@@ -89,7 +87,8 @@ impl Times {
     /// Finds the columns, and types those of days so that the order of their parts is decided with
     /// the table's.
     pub(super) fn find(table: &mut Table<'_>) -> Option<Self> {
-        let (columns, words) = (&table.columns, &WORDS.meters);
+        let columns = &table.columns;
+        let words = &WORDS.meters;
         let most_are = |index: usize, fits: &dyn Fn(&str) -> bool| {
             table
                 .sample
@@ -237,7 +236,8 @@ impl Times {
     }
 
     fn read(&self, when: When, columns: &Columns, cells: &StringRecord) -> Option<Span> {
-        let (cell, column) = (cells.get(when.day)?.trim(), &columns.0[when.day]);
+        let cell = cells.get(when.day)?.trim();
+        let column = &columns.0[when.day];
         let exact = instant(cell)
             .and_then(|at| at.to_string().parse().ok())
             .or_else(|| cell.parse().ok());
@@ -285,7 +285,8 @@ impl Times {
             });
         }
         let mut range = written.split(['-', '–']).map(clock);
-        let (start, end) = (range.next().flatten(), range.next().flatten());
+        let start = range.next().flatten();
+        let end = range.next().flatten();
         let from = at(start.unwrap_or_default())?;
         Some(Span {
             from,

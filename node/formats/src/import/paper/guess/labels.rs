@@ -46,9 +46,11 @@ pub(super) enum Role {
 /// The entries in a text with their places, from left to right.
 pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
     let words = words(text);
-    let (mut found, mut first) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut first = 0;
     while first < words.len() {
-        let (mut joined, mut longest) = (String::new(), None);
+        let mut joined = String::new();
+        let mut longest = None;
         for (last, (word, _)) in words.iter().enumerate().skip(first).take(WORDS_MAX) {
             joined.push_str(word);
             longest = ROLES.get(&joined).map(|role| (*role, last)).or(longest);

@@ -74,11 +74,9 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
         return Reading::default();
     };
     let rows = rows::of_text(&text);
-    let (sheet, is_paid) = (
-        Sheet::of(&rows),
-        has(subject, PAID) && !has(subject, "invoice bill facture rechnung factuur")
-            || has(subject, "payment paiement zahlung betaling") && has(subject, PAID),
-    );
+    let sheet = Sheet::of(&rows);
+    let is_paid = has(subject, PAID) && !has(subject, "invoice bill facture rechnung factuur")
+        || has(subject, "payment paiement zahlung betaling") && has(subject, PAID);
     let Some(total) = hers
         .as_deref()
         .and_then(billed)

@@ -28,7 +28,8 @@ pub(super) struct Day {
 
 /// The numbers that have cents or a currency, and no other unit.
 pub(super) fn amounts(text: &str) -> Vec<Money> {
-    let (mut found, mut from) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut from = 0;
     while let Some(start) = text[from..]
         .find(|letter: char| letter.is_ascii_digit())
         .map(|at| from + at)
