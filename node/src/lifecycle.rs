@@ -67,9 +67,9 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         store,
         reach,
         last_problem,
-    } = match asked.filter(|_| node.lease.confirm().is_ok()) {
-        Some(asked) => asked?,
-        None => {
+    } = match asked {
+        Some(asked) if node.lease.confirm().is_ok() => asked?,
+        _ => {
             let store = StoreState {
                 engine: PostgresStore::ENGINE,
                 size_bytes: 0,
@@ -271,8 +271,8 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
-                page.set_keyring(new.filter(|_| !node.gate.is_closed()))
-                    .await;
+                let kept = if node.gate.is_closed() { None } else { new };
+                page.set_keyring(kept).await;
             }
             Ok(())
         })

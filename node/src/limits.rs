@@ -42,9 +42,13 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let now = api.now();
     let is_mail_refused =
         attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
-    all.extend(is_mail_refused.then(|| one("mail", String::new())));
+    if is_mail_refused {
+        all.push(one("mail", String::new()));
+    }
     let is_over_budget = index::peek(api, Index::is_over_budget) == Some(true);
-    all.extend(is_over_budget.then(|| one("search", String::new())));
+    if is_over_budget {
+        all.push(one("search", String::new()));
+    }
     Ok(all)
 }
 

@@ -376,7 +376,8 @@ impl Engine {
             .live
             .sessions
             .message(&mut tx, session, answers, outbound_id)?;
-        if let Some(bytes) = bytes.as_ref().filter(|_| session.link.is_through_market())
+        if let Some(bytes) = bytes.as_ref()
+            && session.link.is_through_market()
             && let Some(peer) = self.live.sessions.peer_of(session)
         {
             self.live

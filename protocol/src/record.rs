@@ -571,8 +571,9 @@ pub(crate) fn covered(
     limit: usize,
 ) -> StepResult<Vec<RecordRow>> {
     if kind.as_str() == ONLY_FOR {
-        let Some(peer) = peer.filter(|_| after.is_none() && limit > 0) else {
-            return Ok(Vec::new());
+        let peer = match peer {
+            Some(peer) if after.is_none() && limit > 0 => peer,
+            _ => return Ok(Vec::new()),
         };
         let id =
             RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");

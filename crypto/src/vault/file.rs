@@ -179,7 +179,8 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
     let index_key = reader.key()?;
     let store_created = reader.flag()?;
     let passphrase_present = reader.flag()?;
-    let passphrase_key = Some(reader.key()?).filter(|_| passphrase_present);
+    let passphrase_key = reader.key()?;
+    let passphrase_key = passphrase_present.then_some(passphrase_key);
     let buckets = (0..BUCKETS)
         .map(|_| reader.bucket())
         .collect::<Result<_, _>>()?;

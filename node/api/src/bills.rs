@@ -239,7 +239,11 @@ impl DocumentJson {
             .iter()
             .filter(|paper| paper.waiting)
             .map(|paper| &paper.document);
-        let own = Some(&self.document).filter(|_| self.waiting && self.papers.is_empty());
+        let own = if self.waiting && self.papers.is_empty() {
+            Some(&self.document)
+        } else {
+            None
+        };
         papers
             .chain(own)
             .filter_map(|document| document.rsplit('/').next())

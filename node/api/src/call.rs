@@ -94,22 +94,21 @@ fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
     for (name, value) in parts().filter(|(name, _)| !route.has_segment(name)) {
         url = url.with(name, value);
     }
-    for (name, field) in fields
-        .as_object()
-        .filter(|_| route.has_query())
-        .into_iter()
-        .flatten()
+    if route.has_query()
+        && let Some(fields) = fields.as_object()
     {
-        for value in field
-            .as_array()
-            .map_or(std::slice::from_ref(field), Vec::as_slice)
-        {
-            url = url.with(
-                name,
-                &value
-                    .as_str()
-                    .map_or_else(|| value.to_string(), str::to_owned),
-            );
+        for (name, field) in fields {
+            for value in field
+                .as_array()
+                .map_or(std::slice::from_ref(field), Vec::as_slice)
+            {
+                url = url.with(
+                    name,
+                    &value
+                        .as_str()
+                        .map_or_else(|| value.to_string(), str::to_owned),
+                );
+            }
         }
     }
     url

@@ -157,15 +157,11 @@ impl RequestJson {
     /// Returns the message id for a transfer of values that is not complete.
     pub fn transfer_message(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();
+        if !is_answer && self.next.is_none() {
+            return None;
+        }
         let we_receive = is_answer == self.is_ours();
-        match (
-            self.outcome
-                .transfer
-                .as_ref()?
-                .known()
-                .filter(|_| is_answer || self.next.is_some())?,
-            we_receive,
-        ) {
+        match (self.outcome.transfer.as_ref()?.known()?, we_receive) {
             (Transfer::UnderWay, true) => Some("rights-data-coming"),
             (Transfer::UnderWay, false) => Some("rights-data-ready"),
             (Transfer::Held, _) => Some("rights-data-held"),

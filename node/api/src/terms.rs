@@ -212,10 +212,11 @@ impl From<View> for ProposalJson {
         }: View,
     ) -> Self {
         let body = &proposal.body;
-        let answers = body
-            .next_verbs()
-            .iter()
-            .filter(|_| proposal.is_our_turn() && !has_ended);
+        let answers = if proposal.is_our_turn() && !has_ended {
+            body.next_verbs()
+        } else {
+            &[]
+        };
         Self {
             proposal: proposal.shown.long(),
             who: peer,
@@ -228,7 +229,7 @@ impl From<View> for ProposalJson {
             state: TermsState::from(body.state()).into(),
             agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
-            answers: answers.copied().filter_map(answer_word).collect(),
+            answers: answers.iter().copied().filter_map(answer_word).collect(),
             clauses: convert_all(&body.text().clauses),
             changes: changes(&body.first.clauses, &body.text().clauses),
             at: body

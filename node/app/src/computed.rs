@@ -82,9 +82,10 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
 /// are.
 fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, Lack> {
     computed::compute(index, answer, as_of).or_else(|lack| {
-        let kwh = typed_kwh(index)
-            .filter(|_| answer == ComputedAnswer::EnergyYearly)
-            .ok_or(lack)?;
+        if answer != ComputedAnswer::EnergyYearly {
+            return Err(lack);
+        }
+        let kwh = typed_kwh(index).ok_or(lack)?;
         let rounded = (i64::from(kwh) + YEARLY_STEP_KWH / 2) / YEARLY_STEP_KWH * YEARLY_STEP_KWH;
         Ok(Scalar::Integer(
             rounded.min(computed::YEARLY_MAX_KWH).into(),

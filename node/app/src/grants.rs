@@ -124,7 +124,8 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     if let Some(preview) = api.host.hooks.preview {
         preview(&api, missing, &all, &mut fields).await?;
     }
-    if let Some(peer) = peer.filter(|_| as_lent)
+    if let Some(peer) = peer
+        && as_lent
         && let Some(replace) = api.host.hooks.preview_as_lent
     {
         replace(&api, peer, &all, &mut fields).await?;

@@ -141,7 +141,7 @@ pub(crate) async fn verify(api: &Api) -> Reply<VerifiedView> {
     };
     let add = |one: VerifiedView| {
         all.ok = all.ok && one.ok;
-        all.entries = all.entries + one.entries;
+        all.entries += one.entries;
         all.gaps.extend(one.gaps);
         all.heads.extend(one.heads);
     };

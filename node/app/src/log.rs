@@ -27,10 +27,11 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
     let mut json = Map::new();
     for (name, text) in facts {
         // Counts must be numbers, because they select a plural form.
-        let count = text
-            .parse::<u64>()
-            .ok()
-            .filter(|_| ["count", "gone"].contains(&name));
+        let count = if ["count", "gone"].contains(&name) {
+            text.parse::<u64>().ok()
+        } else {
+            None
+        };
         known = match count {
             Some(count) => known.with(name, count),
             None => known.with(name, &text),

@@ -91,7 +91,11 @@ impl Others {
     /// Passes the request on to each shard as it came, and returns the answers.
     pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
         let method = self.method.as_str();
-        let body = self.body.as_ref().filter(|_| self.method != Method::GET);
+        let body = if self.method != Method::GET {
+            self.body.as_ref()
+        } else {
+            None
+        };
         self.gather(|_| Some((method, self.url(), body.cloned())))
             .await
     }

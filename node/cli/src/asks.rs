@@ -276,9 +276,12 @@ async fn with_alike(
     detail: AskDetailJson,
     may_ask: bool,
 ) -> Done<AskDetailJson> {
+    if is_json() {
+        return Ok(detail);
+    }
     let ask = &detail.ask;
     let mut items = Vec::new();
-    for alike in detail.alike.iter().filter(|_| !is_json()) {
+    for alike in &detail.alike {
         let selector = safe_text(&alike.selector);
         let value = value_text(&alike.value);
         let facts = facts!(
@@ -413,10 +416,11 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         unproven = Some(shown::unproven(&known));
         say_who_asks(&detail.ask);
     }
-    let under = detail
-        .under
-        .as_ref()
-        .filter(|_| args.terms.is_none() && !is_json());
+    let under = if args.terms.is_none() && !is_json() {
+        detail.under.as_ref()
+    } else {
+        None
+    };
     note_lines(choice_lines(&detail.ask.ask, &peer, under));
     if under.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer {

@@ -173,7 +173,7 @@ async fn documents(session: &Session, args: DocumentsArgs) -> Done {
 fn short_id(document: &str) -> &str {
     let id = id_of(document);
     let is_fingerprint = id.len() > 2 * ID_SHOWN && id.bytes().all(|byte| byte.is_ascii_hexdigit());
-    id.get(..ID_SHOWN).filter(|_| is_fingerprint).unwrap_or(id)
+    if is_fingerprint { &id[..ID_SHOWN] } else { id }
 }
 
 async fn list(session: &Session, args: &DocumentsArgs) -> Done {
@@ -242,6 +242,7 @@ fn row(one: &DocumentJson) -> Row {
         name
     };
     let has_rest = Worded::new(one, locale()).has_other_rest() || one.state == BillState::Credit;
+    let left = if has_rest { one.left.as_deref() } else { None };
     let remark = match one.subtype {
         _ if one.maybe_part_of.is_some() => translate("documents-short-maybe-part"),
         Some(sort @ (Subtype::Unread | Subtype::PriceNotice)) => {
@@ -255,7 +256,7 @@ fn row(one: &DocumentJson) -> Row {
             .or_else(|| Some(locale().local_date(time(&one.received)?)?.to_string())),
         "documents-label-what" => name,
         "documents-label-amount" => one.amount.as_deref().map(|amount| marked("amount", money(amount))),
-        "documents-label-payable" => one.left.as_deref().filter(|_| has_rest).map(|left| marked("left", money(left))),
+        "documents-label-payable" => left.map(|left| marked("left", money(left))),
         "documents-label-warning" => [Worded::new(one, locale()).short_warnings(), remark]
             .iter().filter(|it| !it.is_empty()).join(", "),
         "documents-label-due" => (one.state == BillState::Due).then(|| day("due")),
@@ -275,6 +276,11 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
     // The title of a bill's file is only its seller and its number.
     let is_repeated = one.is_bill_or_credit() && one.original.is_some() && one.reference.is_some();
     let standing = one.standing_ids().into_iter().chain(one.why_not_due_id());
+    let due = if one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0] {
+        one.shown("due")
+    } else {
+        None
+    };
     print_properties(&row! {
         "documents-label-what" => (!is_repeated).then_some(&one.title),
         "documents-label-category" => one.shown("category"),
@@ -285,8 +291,7 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
         "documents-label-warning" => sentences(one.warning_ids().collect()),
         "documents-label-state" => sentences(standing.collect()),
         "documents-label-date" => one.shown("date"),
-        "documents-label-due" => one.shown("due")
-            .filter(|_| one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0]),
+        "documents-label-due" => due,
         "documents-label-author" => one.shown("author"),
         "documents-label-reference" => one.shown("reference"),
         "documents-label-iban" => one.shown("iban"),

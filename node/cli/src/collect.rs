@@ -73,10 +73,10 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         }
         for waiting in &folder.waiting {
             let is_given_up = waiting.why.is_given_up();
-            let inside = waiting.inside.iter().filter(|_| is_given_up);
-            let name = inside.fold(waiting.file.clone(), |file, inside| {
-                format!("{file} ({inside})")
-            });
+            let name = match &waiting.inside {
+                Some(inside) if is_given_up => format!("{} ({inside})", waiting.file),
+                _ => waiting.file.clone(),
+            };
             say(msg!(waiting.why.message(), file = name))?;
             say(msg!(
                 if is_given_up {

@@ -181,12 +181,10 @@ async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
     session
         .list(ListDownloads::new(), &args.page)
         .show("downloads-none", |one| {
-            let names = one
-                .delete_for
-                .iter()
-                .map(name)
-                .chain(one.more.then(|| translate("customers-more")))
-                .collect_vec();
+            let mut names = one.delete_for.iter().map(name).collect_vec();
+            if one.more {
+                names.push(translate("customers-more"));
+            }
             row! {
                 "customers-column-id" => short_form(&one.download),
                 "column-at" => one.at,

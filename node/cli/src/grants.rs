@@ -203,7 +203,9 @@ pub fn show_leaving(
         format!("leaving-mode-{mode}"),
         peer = recipient.name
     )));
-    lines.extend(has_answer.then(|| translate("answers-leaving")));
+    if has_answer {
+        lines.push(translate("answers-leaving"));
+    }
     let text = lines.join("\n");
     if consent.is_asked() || is_json() {
         note(&text);
@@ -402,6 +404,11 @@ async fn show(session: &Session, id: &str) -> Done {
     } else {
         "column-lease"
     };
+    let ended_at = if grant.ended_early {
+        None
+    } else {
+        grant.ended_at
+    };
     print_properties(&row! {
         "column-grant" => short_form(&grant.grant),
         "column-peer" => grant.peer,
@@ -414,7 +421,7 @@ async fn show(session: &Session, id: &str) -> Done {
         "column-until" => end_time(&grant.until),
         lease_label => grant.lease_until,
         "column-state" => state(&grant),
-        "column-ended" => grant.ended_at.filter(|_| !grant.ended_early),
+        "column-ended" => ended_at,
         "column-purge" => purge(&grant),
         "column-last-delivery" => grant.last_delivery,
         "column-last-use" => grant.last_use,

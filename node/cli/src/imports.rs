@@ -154,7 +154,9 @@ fn typed_again(args: &ImportArgs) -> String {
             .iter()
             .map(|path| for_shell(&plain(&path.display().to_string()))),
     );
-    again.extend(args.me.then(|| "--me".to_owned()));
+    if args.me {
+        again.push("--me".to_owned());
+    }
     let map = args.map.as_ref().map(|path| path.display().to_string());
     for (option, word) in [
         ("--kind", &args.kind),
@@ -193,7 +195,9 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     });
     let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
     let mut lines = vec![translate(msg!(id, again, ..peers(held))), draw(table)];
-    lines.extend((more > 0).then(|| translate(msg!("import-and-more", count = more))));
+    if more > 0 {
+        lines.push(translate(msg!("import-and-more", count = more)));
+    }
     lines.join("\n")
 }
 
@@ -254,10 +258,14 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
             say(msg!(id, count, is_all))?;
         }
     }
-    if let Some(count) = answer.originals.filter(|_| !args.dry_run) {
+    if let Some(count) = answer.originals
+        && !args.dry_run
+    {
         say(msg!("files-returned", count))?;
     }
-    if let Some(count) = answer.other_papers.filter(|_| answer.new > 0) {
+    if let Some(count) = answer.other_papers
+        && answer.new > 0
+    {
         say(msg!("import-other-papers", count))?;
     }
     match brought {
@@ -412,7 +420,9 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
 
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     let mailed = mailed(session, id).await?;
-    if let Some(what) = mailed.as_ref().filter(|_| !args.yes) {
+    if let Some(what) = mailed.as_ref()
+        && !args.yes
+    {
         remark(msg!("import-mailed-for-good", what));
         Consent::default()
             .confirm(msg!("import-mailed-ask", what))

@@ -119,9 +119,10 @@ async fn query(session: &Session, args: QueryArgs) -> Done {
         .await?;
     let Items::<Value> { items, next } = answers::read(&answer)?;
     let rows = items.iter().filter_map(Value::as_object).collect_vec();
-    let Some(first) = rows.first().filter(|_| !is_json()) else {
+    if is_json() || rows.is_empty() {
         return json_or_say(&answer, "query-nothing");
-    };
+    }
+    let first = rows[0];
     let cell = |value: &Value| {
         if value.is_null() {
             "-".to_owned()
@@ -199,21 +200,22 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
                 .meters
                 .iter()
                 .find(|meter| meter.group == series.group && meter.unit == series.unit);
-            let comparison = meter
-                .filter(|_| is_whole)
-                .and_then(|meter| comparison(locale(), meter));
-            parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
+            if is_whole
+                && let Some(meter) = meter
+                && let Some((title, line)) = comparison(locale(), meter)
+            {
+                parts.push(format!("{title}.\n{line}"));
+            }
         }
-        parts.extend(
-            sums.iter()
-                .any(|sum| sum.group == IN_BED)
-                .then(|| translate("insights-in-bed-only")),
-        );
-        parts.extend(is_health.then(|| translate(format!("insights-how-{what}"))));
-        parts.extend(
-            (AVERAGED.contains(&what) && by != SumPeriod::Day)
-                .then(|| translate("insights-health-means")),
-        );
+        if sums.iter().any(|sum| sum.group == IN_BED) {
+            parts.push(translate("insights-in-bed-only"));
+        }
+        if is_health {
+            parts.push(translate(format!("insights-how-{what}")));
+        }
+        if AVERAGED.contains(&what) && by != SumPeriod::Day {
+            parts.push(translate("insights-health-means"));
+        }
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
     } else if what == INCOME {
@@ -239,11 +241,9 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
             } else {
                 "insights-guessed"
             }));
-            parts.extend(
-                sums.iter()
-                    .any(|sum| sum.group == CARD)
-                    .then(|| translate("insights-card")),
-            );
+            if sums.iter().any(|sum| sum.group == CARD) {
+                parts.push(translate("insights-card"));
+            }
             parts.extend(Series::by_unit(&income).iter().map(total_income));
             parts.extend(charts.left_out(&left_out, false));
             parts.push(translate("insights-next-payments"));
@@ -373,10 +373,10 @@ impl Charts {
     fn used(&self, series: &Series<'_>) -> String {
         let periods = series.periods();
         let before = |first| {
-            periods
-                .get(&months_before(first, 12))
-                .copied()
-                .filter(|_| self.by != SumPeriod::Year)
+            if self.by == SumPeriod::Year {
+                return None;
+            }
+            periods.get(&months_before(first, 12)).copied()
         };
         let rows = periods
             .iter()

@@ -128,11 +128,11 @@ impl LetterOptions {
 
     /// The person's own words, after the number of the contract that is cancelled.
     pub fn with_number(&self, text: &str) -> String {
-        let number = self
-            .notice
-            .number
-            .as_deref()
-            .filter(|_| self.contract.is_some());
+        let number = if self.contract.is_some() {
+            self.notice.number.as_deref()
+        } else {
+            None
+        };
         format!("{} {text}", number.unwrap_or_default())
             .trim()
             .to_owned()
@@ -511,10 +511,9 @@ pub fn show(view: &LetterJson) -> Done {
         }
         for file in &step.found.files {
             more.push(translate(wording::filed(file)));
-            more.extend(
-                file.would_leave
-                    .then(|| translate("node-import-would-leave")),
-            );
+            if file.would_leave {
+                more.push(translate("node-import-would-leave"));
+            }
             let stopped = letters::stopped(file).map(|why| Failure::stopped(why, &file.name));
             more.extend(stopped.map(|failure| translate(msg!(failure.id, ..failure.facts.into()))));
         }
@@ -542,7 +541,9 @@ pub fn show(view: &LetterJson) -> Done {
             lines.push(format!("  {}", translate(how)));
         }
     }
-    lines.extend(view.is_full().then(|| translate("letter-replies-full")));
+    if view.is_full() {
+        lines.push(translate("letter-replies-full"));
+    }
     lines.extend(proceeding.replies.first().map(|_| String::new()));
     lines.push(format!("{}.", wording::title(view, lang)));
     lines.extend(wording::mishap_note(view, lang));
@@ -583,11 +584,9 @@ pub fn show(view: &LetterJson) -> Done {
     {
         hows.retain(|how| *how != "answer");
     }
-    hows.extend(
-        wording::ending(view, lang)
-            .filter(|_| standing.state != RequestState::Draft)
-            .map(|_| "ends"),
-    );
+    if standing.state != RequestState::Draft && wording::ending(view, lang).is_some() {
+        hows.push("ends");
+    }
     let tried_on = proceeding
         .mishap()
         .map_or(standing.today, |mailing| mailing.day());

@@ -320,11 +320,10 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
     };
     let states = links.iter().map(|link| LinkJson {
         market: link.market.as_str(),
-        state: link
-            .state
-            .filter(|_| is_gossiping)
-            .unwrap_or(LinkState::Unreachable)
-            .as_str(),
+        state: match link.state {
+            Some(state) if is_gossiping => state.as_str(),
+            _ => LinkState::Unreachable.as_str(),
+        },
     });
     end_if_json(&Items::from_iter(states.clone()))?;
     if links.is_empty() {

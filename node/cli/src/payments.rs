@@ -56,7 +56,11 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
         .iter()
         .map(|payment| amount(payment).chars().count())
         .max();
-    let width = widest.filter(|_| !is_accessible()).unwrap_or(0);
+    let width = if is_accessible() {
+        0
+    } else {
+        widest.unwrap_or(0)
+    };
     print_table(&payments, |payment| {
         let guess = if payment.guessed { "?" } else { "" };
         row! {
@@ -77,12 +81,9 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     };
     let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about()["totals"])?;
     let mut lines = totals.iter().map(total).collect_vec();
-    lines.extend(
-        payments
-            .iter()
-            .any(|payment| payment.guessed)
-            .then(|| translate("payments-guess-sign")),
-    );
+    if payments.iter().any(|payment| payment.guessed) {
+        lines.push(translate("payments-guess-sign"));
+    }
     print(&format!("\n{}", lines.join("\n")))?;
     note_more(pages.rest());
     Ok(())

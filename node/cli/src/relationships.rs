@@ -41,7 +41,10 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
         unproven: &unproven,
     };
     // The values are shown only if the person will be prompted.
-    for grant in suspended.iter().filter(|_| consent.is_asked()) {
+    if !consent.is_asked() {
+        return Ok(!suspended.is_empty());
+    }
+    for grant in &suspended {
         note(&draw(tabulate([grant], grants::row)));
         let values = session
             .call(

@@ -67,7 +67,9 @@ async fn add(
         })
         .await?;
     print_properties(&row(&rule)[..5])?;
-    if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
+    if let Some(who) = rule.who
+        && rule.action == RuleAction::Lend
+    {
         print(&shown::unproven_of(session, &who).await)?;
         say("rules-limits")?;
     }

@@ -138,10 +138,11 @@ async fn audit(session: &Session, args: AuditArgs) -> Done {
 }
 
 fn audit_row(one: &AuditJson) -> Row {
-    let key = one
-        .by_id
-        .as_deref()
-        .filter(|_| one.by_kind == ActorKind::Key);
+    let key = if one.by_kind == ActorKind::Key {
+        one.by_id.as_deref()
+    } else {
+        None
+    };
     let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), one);
     row! {
         "audit-column-when" => one.from,

@@ -233,9 +233,9 @@ fn clause_lines(clauses: &[ClauseJson], detail: Detail) -> Vec<String> {
             one.said(lang()),
             term("terms-kept", &one.kept_by)
         ));
-        lines.extend(
-            (detail == Detail::MachineLines).then(|| format!("     {}", safe_text(&one.machine))),
-        );
+        if detail == Detail::MachineLines {
+            lines.push(format!("     {}", safe_text(&one.machine)));
+        }
     }
     lines
 }

@@ -88,10 +88,9 @@ pub async fn file(
         });
     }
     let mut found = filing.found;
-    found.covers.extend(
-        (found.records > 0 || found.files.iter().any(|file| file.would_leave))
-            .then(|| "copy".to_owned()),
-    );
+    if found.records > 0 || found.files.iter().any(|file| file.would_leave) {
+        found.covers.push("copy".to_owned());
+    }
     for list in [&mut found.covers, &mut found.things] {
         list.sort();
         list.dedup();

@@ -117,7 +117,7 @@ async fn check_login(
                 salt,
             )
             .await?;
-            login.filter(|_| ct_eq(&typed, &hash))
+            if ct_eq(&typed, &hash) { login } else { None }
         }
         (None, Some(secret)) => {
             api.output(FindLogin {

@@ -192,16 +192,16 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would
     /// notice before the backup is needed.
     fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
-        let length = u32::try_from(bytes.len())
-            .ok()
-            .filter(|_| bytes.len() <= size_max_bytes);
-        let too_long = || {
-            io::Error::new(
-                io::ErrorKind::InvalidData,
-                "a part of it is longer than a backup holds",
-            )
+        let length = match u32::try_from(bytes.len()) {
+            Ok(length) if bytes.len() <= size_max_bytes => length,
+            _ => {
+                return Err(io::Error::new(
+                    io::ErrorKind::InvalidData,
+                    "a part of it is longer than a backup holds",
+                ));
+            }
         };
-        self.push(&length.ok_or_else(too_long)?.to_le_bytes())?;
+        self.push(&length.to_le_bytes())?;
         self.push(bytes)
     }
 

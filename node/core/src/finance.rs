@@ -249,7 +249,7 @@ impl Books {
                         ..payment
                     }),
                     (Role::Repayment, _) => {
-                        let payee = payment.payee.filter(|_| label.is_issuer);
+                        let payee = if label.is_issuer { payment.payee } else { None };
                         return Some(Payment {
                             category: CARD,
                             payee,

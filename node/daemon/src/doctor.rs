@@ -119,8 +119,11 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         }
         _ => reachability,
     };
-    let left = left_behind(known, &[bound, node.announced()].concat())
-        .filter(|_| kind == KindWord::Vendor);
+    let left = if kind == KindWord::Vendor {
+        left_behind(known, &[bound, node.announced()].concat())
+    } else {
+        None
+    };
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability);
     let reachability = with_evidence(reachability, node.seen_from_outside(reach))
         .into_iter()

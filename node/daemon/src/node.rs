@@ -184,8 +184,11 @@ impl Node {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
             if Settings::load(&self.home)?.is_for_here() {
-                let own = port_of(&self.listening.get())
-                    .filter(|_| self.settings.kind == KindWord::Vendor);
+                let own = if self.settings.kind == KindWord::Vendor {
+                    port_of(&self.listening.get())
+                } else {
+                    None
+                };
                 Settings::let_others_reach(
                     &self.home,
                     own.unwrap_or_else(|| ports::free(&mut rng())),

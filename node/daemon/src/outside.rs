@@ -81,10 +81,12 @@ impl Node {
         let is_told = file
             .reached_address
             .is_some_and(|address| self.listening.told().contains(&address));
-        let direct = file.reached_ms.filter(|_| is_told);
-        let reached = direct
-            .max(file.reached_by_market_ms)
-            .filter(|_| reach != NodeReach::None);
+        let direct = if is_told { file.reached_ms } else { None };
+        let reached = if reach == NodeReach::None {
+            None
+        } else {
+            direct.max(file.reached_by_market_ms)
+        };
         let router = match *locked(&self.outside.problem) {
             _ if file.forwarded.is_empty() => RouterState::Off,
             problem => problem.map_or(RouterState::Forwarding, state_of),

@@ -138,9 +138,8 @@ impl<W: Write> Document<W> {
     /// imported again as one's own.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
         let waits = |field: &Json| field[ACCEPTED] == false;
-        if let Some(fields) = record["fields"]
-            .as_object()
-            .filter(|_| self.format != ExportFormat::Json)
+        if let Some(fields) = record["fields"].as_object()
+            && self.format != ExportFormat::Json
             && fields.values().any(waits)
         {
             self.waiting += 1;

@@ -219,9 +219,8 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
         None => detect::format(bytes, hints.name)
             .map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
     };
-    if let Some(column) = hints
-        .about
-        .filter(|_| !matches!(format, Format::Csv | Format::Xlsx))
+    if let Some(column) = hints.about
+        && !matches!(format, Format::Csv | Format::Xlsx)
     {
         return Err(ImportError::NoColumn {
             column: column.to_owned(),

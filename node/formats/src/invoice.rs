@@ -155,7 +155,9 @@ impl Invoice {
                 .into_iter()
                 .filter_map(|(name, text)| Some((name, Value::text(text?)))),
         );
-        fields.extend((!lines.is_empty()).then_some(("lines", Value::List(lines))));
+        if !lines.is_empty() {
+            fields.push(("lines", Value::List(lines)));
+        }
         fields.extend(self.original_fields()?);
         Ok(fields)
     }
@@ -193,8 +195,8 @@ impl Invoice {
             {
                 return Err(bad_line);
             }
-            net = net + own;
-            tax = tax + own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
+            net += own;
+            tax += own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
             let count = number(&line.quantity)?
                 .map(|count| format!("{} × ", count.normalize()))
                 .unwrap_or_default();

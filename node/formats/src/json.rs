@@ -156,10 +156,10 @@ pub(crate) type Members = Map<String, Json>;
 /// Deserialises an integer as JSON Schema defines it, which includes `30.0`.
 pub fn integer<'de, D: Deserializer<'de>, T: DeserializeOwned>(from: D) -> Result<T, D::Error> {
     let json = Json::deserialize(from)?;
-    let whole = json
-        .as_f64()
-        .filter(|_| !json.is_u64())
-        .and_then(|number| number.to_string().parse::<u64>().ok());
+    let whole = match json.as_f64() {
+        Some(number) if !json.is_u64() => number.to_string().parse::<u64>().ok(),
+        _ => None,
+    };
     T::deserialize(whole.map_or(json, Json::from)).map_err(serde::de::Error::custom)
 }
 

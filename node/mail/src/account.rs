@@ -85,9 +85,11 @@ impl Server {
             .split_once("://")
             .map_or((None, &*url), |(scheme, rest)| (Some(scheme), rest));
         let rest = rest.strip_suffix('/').unwrap_or(rest);
-        let (host, port) = match rest.rsplit_once(':').filter(|_| !rest.ends_with(']')) {
-            Some((host, port)) => (host, Some(port.parse().ok().filter(|port| *port != 0)?)),
-            None => (rest, None),
+        let (host, port) = match rest.rsplit_once(':') {
+            Some((host, port)) if !rest.ends_with(']') => {
+                (host, Some(port.parse().ok().filter(|port| *port != 0)?))
+            }
+            _ => (rest, None),
         };
         let security = match scheme {
             Some(scheme) => [Security::Tls, Security::StartTls]

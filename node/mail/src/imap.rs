@@ -137,7 +137,9 @@ impl Imap {
     pub async fn folders(&mut self) -> Result<Vec<Folder>, Error> {
         let mut listed = Vec::new();
         let note = |line: &[u8]| {
-            listed.extend(folder::listed(line).filter(|_| listed.len() < FOLDERS_MAX))
+            if listed.len() < FOLDERS_MAX {
+                listed.extend(folder::listed(line));
+            }
         };
         self.0
             .ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, note)
@@ -302,10 +304,11 @@ impl Imap {
         let mut bytes = 0;
         let note = |line: &[u8]| {
             bytes += line.len();
-            let found = after(line, "SEARCH ")
-                .filter(|_| bytes <= SEARCH_MAX_BYTES)
-                .unwrap_or_default();
-            uids.extend(found.split(|byte| *byte == b' ').filter_map(number));
+            if bytes <= SEARCH_MAX_BYTES
+                && let Some(found) = after(line, "SEARCH ")
+            {
+                uids.extend(found.split(|byte| *byte == b' ').filter_map(number));
+            }
         };
         self.0
             .ask(&format!("UID SEARCH {criteria}"), SEARCH_MAX_BYTES, note)

@@ -67,9 +67,9 @@ impl Smtp {
     }
 
     async fn announce(&mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
-        let address = |text: &str| {
-            let address = text.parse::<Address>().ok().filter(|_| is_address(text));
-            address.ok_or_else(|| Error::rejected(b"501 bad address"))
+        let address = |text: &str| match text.parse::<Address>() {
+            Ok(address) if is_address(text) => Ok(address),
+            _ => Err(Error::rejected(b"501 bad address")),
         };
         let from = address(&self.from)?;
         let to = address(to)?;

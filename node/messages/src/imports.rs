@@ -400,7 +400,10 @@ pub fn counts(table: &Understood, lang: Lang) -> String {
 
 /// The site at which a sender offers to unsubscribe.
 pub fn offered_by(sender: &Sender) -> Option<MailingListJson> {
-    let host = host_of(&sender.unsubscribe).filter(|_| sender.proven)?;
+    if !sender.proven {
+        return None;
+    }
+    let host = host_of(&sender.unsubscribe)?;
     Some(MailingListJson {
         sender: sender.sender.clone(),
         host,

@@ -8,10 +8,10 @@ use crate::{Lang, Messages, letters::wording, locale::Locale};
 
 /// The letter of a request. A phone has none, so its download leaves out their wording.
 pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
-    request
-        .letter
-        .as_ref()
-        .filter(|_| !cfg!(target_arch = "wasm32"))
+    if cfg!(target_arch = "wasm32") {
+        return None;
+    }
+    request.letter.as_ref()
 }
 
 /// What is asked, in a few words.

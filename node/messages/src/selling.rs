@@ -119,7 +119,10 @@ pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
         std::iter::once(said).chain(why).join(" ")
     };
     let is_live = !offer.ended.is(OfferEnding::Expired);
-    let mut said = Vec::from_iter(offer.markets.iter().filter(|_| is_live).map(market));
+    let mut said: Vec<String> = Vec::new();
+    if is_live {
+        said.extend(offer.markets.iter().map(market));
+    }
     match (&offer.peer, offer.followers) {
         (Some(peer), _) if is_live => {
             said.push(messages.text(msg!(
@@ -129,12 +132,9 @@ pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
         }
         (None, Some(count)) => {
             said.push(messages.text(msg!("offers-followers", count)));
-            said.extend(
-                offer
-                    .markets
-                    .is_empty()
-                    .then(|| messages.text("offers-at-no-market")),
-            );
+            if offer.markets.is_empty() {
+                said.push(messages.text("offers-at-no-market"));
+            }
         }
         (None, None) if is_live && offer.state == OfferDelivery::Unsent => {
             said.push(messages.text(format!("offers-{what}-unsent")))

@@ -153,7 +153,13 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     let known = |name: &str| {
         // A company's own kinds, such as `invoice`, mostly use the English names of a payment's
         // fields.
-        let like = || schema("transaction").filter(|_| locale.lang() == Lang::French);
+        let like = || {
+            if locale.lang() == Lang::French {
+                schema("transaction")
+            } else {
+                None
+            }
+        };
         let field = schema(kind)
             .or_else(like)?
             .field(&FieldName::parse(name).ok()?)?;
@@ -488,10 +494,11 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
     for (selector, field) in fields {
         let value = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
-        let line = ADDRESS
-            .iter()
-            .position(|part| *part == name)
-            .filter(|_| id != "*" && kind != ONLY_FOR);
+        let line = if id == "*" || kind == ONLY_FOR {
+            None
+        } else {
+            ADDRESS.iter().position(|part| *part == name)
+        };
         // The fields of a check or a message mean nothing apart.
         let is_whole = id == "*" && matches!(kind, "check" | "thread_message");
         let own = if is_whole { kind } else { selector };

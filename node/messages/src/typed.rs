@@ -75,9 +75,10 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
         return None;
     }
     let small = |part: &str| {
-        part.parse::<u8>()
-            .ok()
-            .filter(|_| part.len() <= 2 && is_digits(part))
+        if part.len() > 2 || !is_digits(part) {
+            return None;
+        }
+        part.parse::<u8>().ok()
     };
     let ordinal = |part: &str| {
         small(

@@ -274,7 +274,9 @@ fn arguments(rest: &str) -> Vec<&str> {
                 start = at + 1;
             }
             ')' if depth == 0 => {
-                found.extend((start < at).then(|| &rest[start..at]));
+                if start < at {
+                    found.push(&rest[start..at]);
+                }
                 break;
             }
             ')' | ']' | '}' => depth -= 1,

@@ -151,9 +151,10 @@ impl FrameCodec {
         };
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
         // The permit is held until this future ends or is cancelled.
-        let waits = standing
-            .filter(|_| !is_proven)
-            .map(|standing| standing.waiting.try_acquire());
+        let waits = match standing {
+            Some(standing) if !is_proven => Some(standing.waiting.try_acquire()),
+            _ => None,
+        };
         if matches!(waits, Some(Err(_))) {
             let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
             return Ok(bytes.map(|bytes| Reservation {

@@ -357,12 +357,12 @@ impl SwarmLoop {
                     .as_ref()
                     .is_some_and(|parsed| ports::covers(parsed, own))
             };
-            match parsed
-                .as_ref()
-                .filter(|_| self.listening.iter().any(|(_, own)| overlaps(own)))
+            if let Some(wildcard) = &parsed
+                && self.listening.iter().any(|(_, own)| overlaps(own))
             {
-                Some(wildcard) => wanted.extend(reach::on_each_interface(wildcard)),
-                None => wanted.push(address.clone()),
+                wanted.extend(reach::on_each_interface(wildcard));
+            } else {
+                wanted.push(address.clone());
             }
             former.retain(|(_, own)| !overlaps(own));
         }

@@ -43,7 +43,10 @@ fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
 
 /// Whether a listener at the wildcard address would also accept connections to the other.
 pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
-    let (Some((all, kind)), Some((one, other_kind))) = (bound(wildcard), bound(other)) else {
+    let Some((all, kind)) = bound(wildcard) else {
+        return false;
+    };
+    let Some((one, other_kind)) = bound(other) else {
         return false;
     };
     all.ip().is_unspecified()

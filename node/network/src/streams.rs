@@ -72,7 +72,9 @@ impl RateLimits {
     fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
         let mut shared = self.lock();
         let is_stranger = !shared.proven.contains(peer);
-        if let Some(subnet) = subnet.filter(|_| is_stranger) {
+        if let Some(subnet) = subnet
+            && is_stranger
+        {
             shared.addresses.fine(subnet, now);
         }
         is_stranger

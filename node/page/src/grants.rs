@@ -79,12 +79,9 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     };
     let title = msg!(title, things = mention_own(&selectors), peer);
     let mut hidden = vec![("from", peer)];
-    hidden.extend(
-        selectors
-            .iter()
-            .filter(|_| !what.is_empty())
-            .map(|selector| ("what", *selector)),
-    );
+    if !what.is_empty() {
+        hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
+    }
     let ends = |is_gift: bool| {
         let mut grants = lent
             .grants
@@ -158,9 +155,10 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     let at = time(asked.one("at"))
         .map(|at| locale().moment(at))
         .unwrap_or_default();
-    let until = time(asked.one("until"))
-        .filter(|_| !dropped)
-        .map(|day| say(msg!("page-taken-until", day)));
+    let until = match time(asked.one("until")) {
+        Some(day) if !dropped => Some(say(msg!("page-taken-until", day))),
+        _ => None,
+    };
     let why = unconfirmed(&grants).or(until).unwrap_or_default();
     let when = if at.is_empty() {
         html! {}

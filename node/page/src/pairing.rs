@@ -340,11 +340,8 @@ pub async fn accept(
             .markets(markets)
             .device(aim == Aim::Device);
         let begun = client.call_within(request, PAIRING_DEADLINE).await;
-        if let Some(silence) = begun
-            .as_ref()
-            .ok()
-            .and_then(counter_silence)
-            .filter(|_| !context.is_company())
+        if let Some(silence) = begun.as_ref().ok().and_then(counter_silence)
+            && !context.is_company()
         {
             return retries::question(context, typed, markets, bdi(&context.reason(&silence)));
         }

@@ -21,10 +21,10 @@ pub fn first(peer: &PeerJson) -> Option<Markup> {
     // That her own loans are paused matters more than that the company's are.
     let is_first = is_news(peer) || peer.state != PeerState::Restored;
     let doubt = || {
-        peer.doubts
-            .first()
-            .filter(|_| is_first)
-            .map(|doubt| sentence(&peer.peer, doubt))
+        if !is_first {
+            return None;
+        }
+        peer.doubts.first().map(|doubt| sentence(&peer.peer, doubt))
     };
     unrecognised::short(peer).or_else(doubt)
 }

@@ -133,7 +133,8 @@ async fn mine(context: PageContext) -> PageResult {
                 }))
                 (context.pager(proposals.len()))
             }
-            @if let Some(set) = default.filter(|_| !companies.is_empty()) {
+            @let proposable = if companies.is_empty() { None } else { default };
+            @if let Some(set) = proposable {
                 @let who = Select::new("who", hinted("terms-page-which", "terms-page-which-hint"))
                     .options(companies.iter().map(|(handle, name)| (handle, name.render())));
                 @let fields = html! { (hidden_field("terms", &set.terms)) (who) };

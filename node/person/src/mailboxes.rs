@@ -152,11 +152,10 @@ pub fn wake(api: &Api) {
 
 /// The refusal for an error of one of an account's servers.
 pub fn failure(account: &Account, service: Service, error: Error) -> Failure {
-    let server = account
-        .smtp
-        .as_ref()
-        .filter(|_| service == Service::Smtp)
-        .unwrap_or(&account.imap);
+    let server = match &account.smtp {
+        Some(smtp) if service == Service::Smtp => smtp,
+        _ => &account.imap,
+    };
     let mailbox = account.address.clone();
     let host = server.host.clone();
     Failure::from(match error {

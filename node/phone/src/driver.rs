@@ -191,7 +191,9 @@ impl Running<'_> {
                 .min(SLEEP_MAX);
             // Due work advances by one step in each batch under any load, and the timer lets the
             // browser draw.
-            self.inbox.extend(wake_in.is_zero().then_some(Event::Tick));
+            if wake_in.is_zero() {
+                self.inbox.push_back(Event::Tick);
+            }
             let order = tokio::select! {
                 Some(order) = orders.recv() => Some(order),
                 Some(event) = events.recv() => {

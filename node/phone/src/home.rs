@@ -93,12 +93,10 @@ impl Home {
         {
             return Err(NodeRefusal::HomeNewer { version }.into());
         }
-        let (Ok(settings), Some(vault)) = (
-            serde_json::from_slice(settings.to_string().as_bytes()),
-            vault,
-        ) else {
+        let Ok(settings) = serde_json::from_slice(settings.to_string().as_bytes()) else {
             return Err(NodeRefusal::VaultDamaged {}.into());
         };
+        let vault = vault.ok_or(NodeRefusal::VaultDamaged {})?;
         let mut store = MemoryStore::new();
         store.commit(&batch)?;
         Ok(Some((Self::of(settings, vault), store)))

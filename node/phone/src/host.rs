@@ -261,9 +261,12 @@ impl PhoneHost for App {
         Box::pin(async {
             let is_unconfirmed =
                 node::running().is_some_and(|node| !node.home.settings().has_words);
-            let Some(api) = API.get().filter(|_| is_unconfirmed) else {
+            let Some(api) = API.get() else {
                 return Ok(None);
             };
+            if !is_unconfirmed {
+                return Ok(None);
+            }
             api.step(|tx| {
                 Ok(Some(Zeroizing::new(
                     tx.snapshot().1.phrase().words().join(" "),

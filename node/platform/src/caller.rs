@@ -21,7 +21,10 @@ use tokio::net::TcpStream;
 /// Whether the caller is the user who runs the node. On Linux root passes too, who can read the
 /// home anyway.
 pub async fn is_owner(stream: &TcpStream) -> bool {
-    let (Ok(theirs), Ok(ours)) = (stream.peer_addr(), stream.local_addr()) else {
+    let Ok(theirs) = stream.peer_addr() else {
+        return false;
+    };
+    let Ok(ours) = stream.local_addr() else {
         return false;
     };
     tokio::task::spawn_blocking(move || system::is_owner(theirs, ours))

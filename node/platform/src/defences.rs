@@ -50,12 +50,14 @@ pub fn gaps() -> Vec<Gap> {
                 .collect()
         },
     );
+    let mut gaps = Vec::new();
     // Without a loopback interface nobody can call the page.
-    let is_unknown = matches!(caller::can_be_named(), Ok(false));
-    is_unknown
-        .then_some(Gap::CallerUnknown)
-        .into_iter()
-        .chain(of_reader)
-        .chain(cfg!(windows).then_some(Gap::MemoryOpen))
-        .collect()
+    if matches!(caller::can_be_named(), Ok(false)) {
+        gaps.push(Gap::CallerUnknown);
+    }
+    gaps.extend(of_reader);
+    if cfg!(windows) {
+        gaps.push(Gap::MemoryOpen);
+    }
+    gaps
 }

@@ -34,7 +34,9 @@ static IS_ASKED: AtomicBool = AtomicBool::new(false);
 
 /// Restores the terminal if a hidden prompt is open. Call it before ending the process.
 pub fn restore_terminal() {
-    if let Some((terminal, former)) = TERMINAL.get().filter(|_| IS_ASKED.load(Ordering::SeqCst)) {
+    if let Some((terminal, former)) = TERMINAL.get()
+        && IS_ASKED.load(Ordering::SeqCst)
+    {
         system::restore(terminal, former);
     }
 }

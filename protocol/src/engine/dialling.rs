@@ -71,7 +71,7 @@ impl Live {
         } else {
             1
         };
-        let (addresses, is_at_other_shard) = if turn % turns == 0 {
+        let (addresses, is_at_other_shard) = if turn.is_multiple_of(turns) {
             addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
         } else {
             (Vec::new(), false)

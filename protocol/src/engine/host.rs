@@ -180,14 +180,14 @@ impl Host {
     /// As [`Engine::wake_in`].
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
+        if self.sweeps {
+            return Some(Duration::ZERO);
+        }
         let holders = self
             .holders
             .values()
             .filter_map(|holder| holder.engine.wake_in(now));
-        holders
-            .chain(self.person.wake_in(now))
-            .chain(self.sweeps.then_some(Duration::ZERO))
-            .min()
+        holders.chain(self.person.wake_in(now)).min()
     }
 
     /// The person's engine, which builds every message for the network.

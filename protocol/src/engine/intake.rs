@@ -277,13 +277,14 @@ impl Live {
             });
         }
         threads::release(tx, relationship)?;
-        let goes_on = relationship.state == PeerState::Paired;
-        for id in grants.into_iter().filter(|_| goes_on) {
-            if let Some(mut grant) = Grant::find(tx, relationship.id, id)?
-                && grant.ended.is_none()
-                && delivery::is_due(tx, &grant)?
-            {
-                delivery::cut(tx, relationship, &mut grant)?;
+        if relationship.state == PeerState::Paired {
+            for id in grants {
+                if let Some(mut grant) = Grant::find(tx, relationship.id, id)?
+                    && grant.ended.is_none()
+                    && delivery::is_due(tx, &grant)?
+                {
+                    delivery::cut(tx, relationship, &mut grant)?;
+                }
             }
         }
         let waits = Key::waiting(relationship.id);

@@ -137,9 +137,10 @@ impl Live {
         let Some(search) = self.searches.remove(&outbound_id) else {
             return Ok(());
         };
-        let (Some((link, at)), Some(hello)) =
-            (search.greeted, self.sessions.take_hello(outbound_id))
-        else {
+        let Some(hello) = self.sessions.take_hello(outbound_id) else {
+            return self.give_up(tx, search, false);
+        };
+        let Some((link, at)) = search.greeted else {
             return self.give_up(tx, search, false);
         };
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
@@ -197,7 +198,9 @@ impl Live {
             self.dial_again_later(tx, search.peer);
         }
         search.was_refused |= is_refused;
-        if let Some(addresses) = search.alone.pop().filter(|_| search.was_refused) {
+        if let Some(addresses) = search.alone.pop()
+            && search.was_refused
+        {
             let outbound_id = self.outbound_id();
             tx.effect(Effect::Dial {
                 outbound_id,

@@ -55,8 +55,13 @@ impl Task for Tell {
         let mut names = Vec::new();
         for peer in &page {
             let touched = self.touched(tx, peer.id)?;
-            names.extend((!touched.is_empty()).then(|| peer.petname.clone()));
-            for some in touched.chunks(SELECTORS_MAX).filter(|_| !self.dry_run) {
+            if !touched.is_empty() {
+                names.push(peer.petname.clone());
+            }
+            if self.dry_run {
+                continue;
+            }
+            for some in touched.chunks(SELECTORS_MAX) {
                 let notice = Notice::Breach {
                     touched: some.to_vec(),
                     since: self.since,
@@ -139,10 +144,8 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
     {
         return Ok(());
     }
-    if let Some((oldest, _)) = kept
-        .iter()
-        .min_by_key(|(_, one)| (!one.is_done, one.at))
-        .filter(|_| kept.len() == KEPT_MAX)
+    if let Some((oldest, _)) = kept.iter().min_by_key(|(_, one)| (!one.is_done, one.at))
+        && kept.len() == KEPT_MAX
     {
         tx.delete(oldest);
     }

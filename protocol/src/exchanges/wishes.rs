@@ -133,14 +133,14 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
             has_arrived,
         });
     }
-    let boxes = wish
-        .publication
-        .iter()
-        .flat_map(|publication| &publication.boxes)
-        .filter(|_| wish.is_open(tx.wall()));
-    let markets: Vec<_> = boxes
-        .map(|one| (one.market.clone(), one.is_posted))
-        .collect();
+    let markets = match &wish.publication {
+        Some(publication) if wish.is_open(tx.wall()) => publication
+            .boxes
+            .iter()
+            .map(|one| (one.market.clone(), one.is_posted))
+            .collect::<Vec<_>>(),
+        _ => Vec::new(),
+    };
     let state = match &wish.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
         _ if !wish.is_open(tx.wall()) => WishState::Closed,

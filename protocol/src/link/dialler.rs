@@ -421,7 +421,8 @@ impl Dialler {
     /// replaces the backoff.
     pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all: bool) {
         if let Some(contact) = self.wanted.get_mut(&peer)
-            && let Some(back) = contact.dismissal.take().filter(|_| has_all)
+            && let Some(back) = contact.dismissal.take()
+            && has_all
         {
             let visit = Some(Visit {
                 at: back.wall,

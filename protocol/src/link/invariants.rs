@@ -51,7 +51,10 @@ pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
 }
 
 fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let (Some(was), Some(now)) = (tx.before::<OwnLog>(key)?, tx.get::<OwnLog>(key)?) else {
+    let Some(now) = tx.get::<OwnLog>(key)? else {
+        return Ok(());
+    };
+    let Some(was) = tx.before::<OwnLog>(key)? else {
         return Ok(());
     };
     if was.log != now.log {
@@ -71,7 +74,10 @@ fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 }
 
 fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let (Some(was), Some(now)) = (tx.before::<TheirLog>(key)?, tx.get::<TheirLog>(key)?) else {
+    let Some(now) = tx.get::<TheirLog>(key)? else {
+        return Ok(());
+    };
+    let Some(was) = tx.before::<TheirLog>(key)? else {
         return Ok(());
     };
     if was.log != now.log {

@@ -158,8 +158,11 @@ impl Keeper {
             self.queue.remove(&(at, peer));
         }
         change(plan);
-        self.queue
-            .extend(plan.at.filter(|_| !plan.is_in_flight).map(|at| (at, peer)));
+        if !plan.is_in_flight
+            && let Some(at) = plan.at
+        {
+            self.queue.insert((at, peer));
+        }
     }
 
     fn rests_until(&self, peer: RelationshipId) -> Duration {
@@ -184,10 +187,10 @@ impl Keeper {
     }
 
     pub(crate) fn next_at(&self) -> Option<Duration> {
-        self.queue
-            .first()
-            .filter(|_| self.flights.len() < IN_FLIGHT_MAX)
-            .map(|(at, _)| *at)
+        if self.flights.len() >= IN_FLIGHT_MAX {
+            return None;
+        }
+        self.queue.first().map(|(at, _)| *at)
     }
 }
 

@@ -623,8 +623,11 @@ impl Sessions {
             } else if session.resuming {
                 sync = Sync::nothing();
             }
-            let offer = incarnation.and_then(|incarnation| incarnation.offer(own.log));
-            Resumption::of(offer.filter(|_| waits || !session.resuming), sync).encode()
+            let offer = match incarnation {
+                Some(incarnation) if waits || !session.resuming => incarnation.offer(own.log),
+                _ => None,
+            };
+            Resumption::of(offer, sync).encode()
         } else {
             sync.encode()
         };

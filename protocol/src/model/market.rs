@@ -260,10 +260,10 @@ impl MarketUrl {
         } else {
             format!("https://{text}")
         };
-        let text = text
-            .strip_suffix(":443")
-            .filter(|_| text.starts_with("https"))
-            .unwrap_or(&text);
+        let text = match text.strip_suffix(":443") {
+            Some(without_port) if text.starts_with("https") => without_port,
+            _ => &text,
+        };
         Self::try_from(text.to_owned()).ok()
     }
 

@@ -144,9 +144,8 @@ impl Decimal {
     #[must_use]
     pub fn millionths(self) -> Option<i128> {
         let factor = 10_i128.pow(6_u32.checked_sub(self.scale.into())?);
-        self.coefficient
-            .checked_mul(factor)
-            .filter(|_| self.is_canonical())
+        let millionths = self.coefficient.checked_mul(factor)?;
+        self.is_canonical().then_some(millionths)
     }
 
     /// The sum, or `None` on overflow.

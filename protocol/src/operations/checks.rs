@@ -161,7 +161,9 @@ fn given(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Che
                 .0
                 == Some(company.id);
         }
-        all.extend(is_theirs.then_some(check));
+        if is_theirs {
+            all.push(check);
+        }
     }
     Ok(all)
 }

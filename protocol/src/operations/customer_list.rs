@@ -41,7 +41,7 @@ fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
             found.push(peer);
         }
     }
-    Ok(found.pop().filter(|_| found.is_empty()))
+    Ok(if found.len() == 1 { found.pop() } else { None })
 }
 
 /// The customer who has the number that a record carries.
@@ -132,12 +132,14 @@ impl Task for Renumber {
             audit::note_deed(tx, id, Deed::Numbered);
         }
         let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;
-        if let Some(lost) = before.as_deref().filter(|_| is_lost) {
+        if let Some(lost) = before.as_deref()
+            && is_lost
+        {
             unlink(tx, id, lost)?;
         }
         let number = now.number();
         let is_named = number != before || number == typed;
-        Ok((id, number.filter(|_| is_named)))
+        Ok((id, if is_named { number } else { None }))
     }
 }
 

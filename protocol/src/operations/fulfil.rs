@@ -265,7 +265,9 @@ impl Plan {
                     &mut self.outcome.done
                 };
                 count(list, &one.record.kind, false, one.names());
-                self.erase.extend((!stays).then_some((one.record, None)));
+                if !stays {
+                    self.erase.push((one.record, None));
+                }
             }
         }
         for one in own {
@@ -288,8 +290,9 @@ impl Plan {
                 &mut self.outcome.done
             };
             count(list, &one.record.kind, false, one.names());
-            self.erase_shopping
-                .extend((!touches(keep)).then_some(thing));
+            if !touches(keep) {
+                self.erase_shopping.push(thing);
+            }
         }
     }
 
@@ -326,7 +329,9 @@ impl Plan {
             copies
                 .iter()
                 .for_each(|copy| count(list, &copy.record.kind, true, copy.names()));
-            self.give_back.extend((!stays).then_some(grant));
+            if !stays {
+                self.give_back.push(grant);
+            }
         }
     }
 

@@ -215,7 +215,10 @@ impl Import {
             unsaid
         };
         let whose = said.unwrap_or(unsaid);
-        if let Some(row) = who.row.as_ref().filter(|_| before != whose && !self.is_me) {
+        if let Some(row) = who.row.as_ref()
+            && before != whose
+            && !self.is_me
+        {
             // A row that names nobody and has no new value changes nothing, so it is not reported.
             let is_idle = said.is_none() && holds_all(tx, row, &item)?;
             if is_idle || before != Whose::Nobody || !matching::may_be_assigned(tx, row, &item)? {
@@ -504,7 +507,9 @@ impl Import {
     /// step.
     pub fn finish(self, tx: &mut Tx<'_>) -> StoreResult<Imported> {
         add(tx, self.added)?;
-        if let Some(import) = self.import.filter(|_| !self.dry_run) {
+        if let Some(import) = self.import
+            && !self.dry_run
+        {
             ImportRow::add(tx, import, self.source, &self.done.view.counts, &self.wrote)?;
             if self.done.view.written_whole > 0 {
                 // Whoever watches later, or wants no event for each field, learns that there is

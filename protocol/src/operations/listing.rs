@@ -89,7 +89,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
         match Table::of(key.as_bytes()) {
             Some(Table::Relationships) if tx.is_changed(&key)? => follow_state(tx, &key, person)?,
             Some(Table::Chosen) if key == Key::chosen(person) && tx.is_changed(&key)? => {
-                drop(changed.insert(person))
+                changed.insert(person);
             }
             Some(Table::Incarnations | Table::Overdue) if is_put && tx.is_changed(&key)? => {
                 changed.insert(person);
@@ -105,7 +105,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
                 );
             }
             Some(Table::TheirLogs | Table::Listed) if tx.is_changed(&key)? => {
-                drop(heard.insert(person))
+                heard.insert(person);
             }
             _ => {}
         }

@@ -146,10 +146,10 @@ pub fn keys_to_answer(
 ) -> StoreResult<Option<KeySet>> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
-        let may = may_begin_anew(relationship);
-        return Ok(incarnation
-            .filter(|_| may)
-            .map(|row| row.keys(relationship)));
+        if !may_begin_anew(relationship) {
+            return Ok(None);
+        }
+        return Ok(incarnation.map(|row| row.keys(relationship)));
     }
     if incarnation.is_some_and(|row| row.waits) {
         return Ok(None);

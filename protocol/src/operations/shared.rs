@@ -336,7 +336,9 @@ fn compare(
     }
     if tx.has(&item.mark_key(tx))? {
         tx.delete(&item.mark_key(tx));
-        outcome.lost.extend((!is_same).then(|| theirs.name.clone()));
+        if !is_same {
+            outcome.lost.push(theirs.name.clone());
+        }
     }
     tx.adopted.push(theirs.name.clone());
     let value = Some(theirs.value.as_slice()).filter(|value| !value.is_empty());

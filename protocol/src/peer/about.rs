@@ -298,7 +298,9 @@ pub(crate) fn note_given(
 ) -> StoreResult<Vec<FieldName>> {
     let mut given = given(tx, record)?;
     fields.retain(|field| !given.contains(field));
-    if let Some(key) = among(tx, record, whose(tx, record)?).filter(|_| !fields.is_empty()) {
+    if let Some(key) = among(tx, record, whose(tx, record)?)
+        && !fields.is_empty()
+    {
         given.extend(fields.iter().cloned());
         tx.put(&key, &AmongRow { given });
         tx.note_changed(record);

@@ -158,7 +158,9 @@ pub trait Case: Coded + Listed {
                 let case = case.ok_or_else(|| StoreFault::Damaged {
                     detail: format!("{shown} is missing"),
                 })?;
-                fitting.extend(wanted(&case).then_some((shown, case)));
+                if wanted(&case) {
+                    fitting.push((shown, case));
+                }
             }
         }
         match fitting.len() {

@@ -71,18 +71,24 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
     }
     if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
         concerns.extend(noted.clock);
-        concerns.extend(noted.quota.is_exceeded.then_some(Concern::OverQuota));
+        if noted.quota.is_exceeded {
+            concerns.push(Concern::OverQuota);
+        }
         let age = age_of_keys(tx, peer)?;
-        concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys {
-            days: age.as_secs() / 86_400,
-        }));
+        if age > KEYS_OLD_AFTER {
+            concerns.push(Concern::OldKeys {
+                days: age.as_secs() / 86_400,
+            });
+        }
     }
     concerns.extend(
         Capabilities::of(tx, peer.id)?
             .too_old
             .map(|_| Concern::Older),
     );
-    concerns.extend(tx.has(&Key::backlog(peer.id))?.then_some(Concern::Newer));
+    if tx.has(&Key::backlog(peer.id))? {
+        concerns.push(Concern::Newer);
+    }
     Ok(concerns)
 }
 

@@ -553,10 +553,9 @@ impl Task for Checked {
             checks.next = now.after(longest.min(RETRY * (1 << checks.failures.min(16))));
             checks.failures = checks.failures.saturating_add(1);
         }
-        if let Some((proven, _)) = checks
-            .proven
-            .as_ref()
-            .filter(|_| found == Found::NotNamed && before != Some(found))
+        if let Some((proven, _)) = checks.proven.as_ref()
+            && found == Found::NotNamed
+            && before != Some(found)
         {
             watch_event::of_case(tx, &peer, "domain_gone", &proven.domain);
         }

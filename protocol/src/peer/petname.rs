@@ -176,7 +176,7 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
     let mut free = 1;
     while is_taken(free)? {
         taken = free;
-        free = free + free.min(NUMBERS_SKIPPED_MAX);
+        free += free.min(NUMBERS_SKIPPED_MAX);
     }
     while taken + 1 < free {
         let middle = u64::midpoint(taken, free);

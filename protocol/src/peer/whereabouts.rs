@@ -84,9 +84,8 @@ impl Whereabouts {
         let mut addresses = self.to_dial(told, turn, true);
         let count = lists.len().max(1);
         let places = by_place(lists.get(turn % count).copied().unwrap_or_default());
-        if let Some(left_out) = (turn / count % (places.len() + 1))
-            .checked_sub(1)
-            .filter(|_| places.len() > 1)
+        if let Some(left_out) = (turn / count % (places.len() + 1)).checked_sub(1)
+            && places.len() > 1
         {
             addresses.retain(|address| !places[left_out].contains(address));
         }

@@ -162,10 +162,11 @@ pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String
             items.push(super::load(tx, &row.path().field(field.name.clone()), field)?.to_string());
         }
     }
-    let next = rows
-        .last()
-        .filter(|_| rows.len() > page.limit)
-        .map(|row| row.path().to_string());
+    let next = if rows.len() > page.limit {
+        rows.last().map(|row| row.path().to_string())
+    } else {
+        None
+    };
     Ok(Listing { items, next })
 }
 

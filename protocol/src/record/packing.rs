@@ -20,14 +20,8 @@ impl Packed for RecordRow {
         let mut previous = None;
         for field in &self.fields {
             let origin = Some((field.at, &field.source));
-            append(
-                &(
-                    &field.name,
-                    field.version,
-                    origin.filter(|_| origin != previous),
-                ),
-                to,
-            );
+            let new_origin = if origin == previous { None } else { origin };
+            append(&(&field.name, field.version, new_origin), to);
             previous = origin;
         }
     }

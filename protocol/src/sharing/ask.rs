@@ -563,10 +563,11 @@ impl EntryHandler for Asked {
         }
         let body = said.body().clone();
         // The question about an assistant shows no recipients, so it can have none.
-        let named = said
-            .extras()
-            .get()
-            .filter(|_| peer.their_profile.kind != NodeKind::Agent);
+        let named = if peer.their_profile.kind == NodeKind::Agent {
+            None
+        } else {
+            said.extras().get()
+        };
         let mut ask = Ask {
             recipients: recipients::heard(named, body.required.iter().chain(&body.optional)),
             id: body.ask,

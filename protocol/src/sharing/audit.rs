@@ -204,9 +204,12 @@ impl Audit {
         for erased in noted.erased {
             self.waiting.retain(|(person, _), _| *person != erased);
         }
-        let Some(actor) = noted.actor.filter(|_| !noted.lines.is_empty()) else {
+        let Some(actor) = noted.actor else {
             return Ok(());
         };
+        if noted.lines.is_empty() {
+            return Ok(());
+        }
         let only_looked = noted
             .lines
             .iter()

@@ -166,8 +166,10 @@ pub(crate) fn withdraw_removed(
         let relationship = Relationship::load(tx, grant.relationship)?;
         let pseudonym = relationship.pseudonym(record);
         let version_of = |place: u16, record: Option<Pseudonym>| {
-            let version = versions.get(usize::from(place)).copied().flatten();
-            version.filter(|_| record.is_none_or(|record| record == pseudonym))
+            if record.is_some_and(|record| record != pseudonym) {
+                return None;
+            }
+            versions.get(usize::from(place)).copied().flatten()
         };
         let log = log::own(tx, &relationship)?.log;
         for sequence in grant.unacknowledged.clone() {

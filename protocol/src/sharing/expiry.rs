@@ -48,9 +48,12 @@ pub(crate) fn end(
 
 /// Tells the holder that a grant expired here, unless it has already confirmed the purge.
 fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
-    let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else {
+    let Some(end) = grant.not_after else {
         return Ok(());
     };
+    if grant.purge != Purge::Awaited {
+        return Ok(());
+    }
     let own = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
         Some(sequence) => {
@@ -147,7 +150,9 @@ impl EntryHandler for Expired {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        if let Some(end) = grant.not_after.filter(|_| grant.ended.is_none()) {
+        if let Some(end) = grant.not_after
+            && grant.ended.is_none()
+        {
             holding::drop_all(
                 tx,
                 peer,

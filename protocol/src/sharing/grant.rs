@@ -421,9 +421,10 @@ impl Grant {
             until: self.not_after,
             lease_until: self.lease_until(heard),
             state,
-            ended_at: self
-                .ended_at()
-                .or(self.not_after.filter(|_| state == GrantState::Expired)),
+            ended_at: match self.ended_at() {
+                None if state == GrantState::Expired => self.not_after,
+                ended_at => ended_at,
+            },
             given_back: self.given_back,
             ended_early: self.ended_early(now),
             // A gift only loses its keys, and users must not conclude that its values are gone.
@@ -432,7 +433,11 @@ impl Grant {
             } else {
                 self.purge
             },
-            purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
+            purged_at: if self.mode != Mode::Give {
+                self.purged_at
+            } else {
+                None
+            },
             unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
             delivery: None,
             agreement: hex(&self.agreement),

@@ -110,7 +110,10 @@ impl Case for Grant {
 
     /// A restored asker keeps the answered ask open until the grant reaches it again.
     fn implies(&self) -> Option<Open> {
-        let ask = self.ask.filter(|_| self.is_ours())?;
+        if !self.is_ours() {
+            return None;
+        }
+        let ask = self.ask?;
         Some(Open {
             case: ASK,
             id: ask.into(),

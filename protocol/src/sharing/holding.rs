@@ -236,7 +236,10 @@ pub fn cells(
         let newer =
             held.is_none_or(|held| held.0 < cell.epoch || held < age && grant.mode == Mode::Follow);
         // Keys of older epochs may be about to be destroyed, which would orphan a cell under one.
-        let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else {
+        if !newer || cell.epoch < newest_epoch {
+            continue;
+        }
+        let Some(sealed) = arrived else {
             continue;
         };
         let place = (cell.selector, cell.epoch);

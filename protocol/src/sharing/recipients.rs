@@ -65,7 +65,11 @@ pub(crate) fn of_selectors<'s>(
                 .filter(|passed| own.contains(passed))
                 .cloned(),
         );
-        let passed_at = one.passed_at.filter(|_| !passed.is_empty());
+        let passed_at = if passed.is_empty() {
+            None
+        } else {
+            one.passed_at
+        };
         (!own.is_empty()).then(|| Recipient {
             selectors: own,
             passed,

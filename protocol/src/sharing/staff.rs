@@ -104,10 +104,10 @@ impl Login {
     /// The login of this id, unless it was removed or waits for the review after a restore.
     pub(crate) fn working(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
         let is_off = Unreviewed::of(tx)?.has(id);
-        Ok(tx
-            .get::<Self>(&Key::login(id.into()))?
-            .filter(|_| !is_off)
-            .ok_or(Refusal::LoginRefused {})?)
+        match tx.get::<Self>(&Key::login(id.into()))? {
+            Some(login) if !is_off => Ok(login),
+            _ => Err(Refusal::LoginRefused {}.into()),
+        }
     }
 
     /// The logins of this name, in any capitals. There are two only if two shards added it at once.

@@ -88,7 +88,9 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
                 }
                 Selector::Column { .. } => true,
             };
-            lent.extend(may.then_some(selector));
+            if may {
+                lent.push(selector);
+            }
         }
         if waits && !lent.is_empty() {
             going.push(Terms {
@@ -96,7 +98,11 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
                 purpose: grant.purpose.clone(),
                 mode: grant.mode,
                 until: grant.not_after,
-                lease: grant.lease().filter(|_| grant.mode == Mode::Follow),
+                lease: if grant.mode == Mode::Follow {
+                    grant.lease()
+                } else {
+                    None
+                },
                 ask: None,
                 agreement: Some(grant.agreement),
             });

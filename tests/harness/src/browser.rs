@@ -148,8 +148,9 @@ impl Browser {
         // The headless shell has the same engine without the windows around it, and takes far less
         // processor time. It has no settings, so the whole browser is needed to turn scripts off,
         // and to keep a profile.
-        if let Some(shell) =
-            find_tool("chromium-headless-shell").filter(|_| habits.scripts && profile.is_none())
+        if let Some(shell) = find_tool("chromium-headless-shell")
+            && habits.scripts
+            && profile.is_none()
         {
             options["binary"] = json!(shell);
             options["prefs"] = json!({});
@@ -589,7 +590,9 @@ impl Browser {
         if found != "" {
             self.findings.borrow_mut().push(format!("{name}: {found}"));
         }
-        if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS").filter(|_| self.audits) {
+        if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS")
+            && self.audits
+        {
             self.resize(
                 self.run("scroll(0, 0); return document.documentElement.scrollHeight")
                     .as_u64()

@@ -737,11 +737,11 @@ impl Actors<'_> {
         let mut only = Vec::new();
         if self.rng.below(2) == 0 {
             // The whole answer is refused if one field does not exist.
-            only.extend(
-                self.there(person, asked.clone())
-                    .into_iter()
-                    .filter(|_| self.rng.below(2) == 0),
-            );
+            for selector in self.there(person, asked.clone()) {
+                if self.rng.below(2) == 0 {
+                    only.push(selector);
+                }
+            }
         }
         let until = (self.rng.below(3) == 0).then(|| {
             self.world
@@ -905,10 +905,8 @@ impl Actors<'_> {
             .iter()
             .all(|node| self.model.had_the_right_time(*node));
         let still = match facts.mode {
-            Mode::Follow => facts
-                .lease_us
-                .filter(|_| right_time)
-                .map(|lease| lease + SLACK_US),
+            Mode::Follow if right_time => facts.lease_us.map(|lease| lease + SLACK_US),
+            Mode::Follow => None,
             // A reader that is cut off can read until the grant's end.
             Mode::Once => None,
             Mode::Reference => Some(LIVE_READ_US),
@@ -942,7 +940,9 @@ impl Actors<'_> {
                 "I1: {name} reads {path} after the end of {}",
                 facts.id
             );
-            if let Some(lease_us) = facts.lease_us.filter(|_| !put_back) {
+            if let Some(lease_us) = facts.lease_us
+                && !put_back
+            {
                 // Heads never go back, so the one that it relied on is no newer than this.
                 let heard = self.world.heard_at(reader, petname);
                 let in_time = heard

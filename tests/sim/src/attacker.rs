@@ -325,7 +325,10 @@ fn open_rows(loot: &Loot) -> Vec<OpenRow> {
             Sealing::Tight => Padding::None,
             Sealing::Raw => continue,
         };
-        let (Some(bucket), Some(sealed)) = (Key::bucket_of(key), stored.get(4..)) else {
+        let Some(bucket) = Key::bucket_of(key) else {
+            continue;
+        };
+        let Some(sealed) = stored.get(4..) else {
             continue;
         };
         let plain = row_keys(loot, bucket)
@@ -370,9 +373,10 @@ fn held_cells(
     }
     let mut found = Vec::new();
     for (key, stored) in &loot.rows {
-        let (Some(Table::Cells), Some((head, sealed))) =
-            (Table::of(key), stored.split_at_checked(HEAD_BYTES))
-        else {
+        if Table::of(key) != Some(Table::Cells) {
+            continue;
+        }
+        let Some((head, sealed)) = stored.split_at_checked(HEAD_BYTES) else {
             continue;
         };
         let Some(rest) = key.get(17..35) else {

@@ -222,9 +222,12 @@ fn check_cell(
         !model.is_suspended(world, &facts, at_us),
         "I1: {name} got a cell of {grant}, which is suspended"
     );
-    let Some(text) = text.filter(|_| !path.field.is_id()) else {
+    let Some(text) = text else {
         return;
     };
+    if path.field.is_id() {
+        return;
+    }
     let history = model.history(facts.owner, &path);
     let lost = model.lost(facts.owner, &path);
     // A cell carries its grant's counter, so the owner's version is recognised by its text.

@@ -357,21 +357,20 @@ impl Life {
     fn back_up_or_restore(&mut self, victim: NodeId) {
         check_commits(&mut self.world, &mut self.model);
         let backups = self.backups.entry(victim).or_default();
-        let Some(backup) = self
-            .rng
-            .pick(backups)
-            .cloned()
-            .filter(|_| self.rng.below(2) == 0)
-        else {
-            let now = Span {
-                begun_us: self.world.now_us,
-                done_us: self.world.now_us,
-            };
-            self.model.look_at_grants(&self.world, victim, now);
-            let backup = self.model.backup(&self.world, victim);
-            self.backups.entry(victim).or_default().push(backup);
-            self.world.note_fault("backup");
-            return;
+        let picked = self.rng.pick(backups).cloned();
+        let backup = match picked {
+            Some(backup) if self.rng.below(2) == 0 => backup,
+            _ => {
+                let now = Span {
+                    begun_us: self.world.now_us,
+                    done_us: self.world.now_us,
+                };
+                self.model.look_at_grants(&self.world, victim, now);
+                let backup = self.model.backup(&self.world, victim);
+                self.backups.entry(victim).or_default().push(backup);
+                self.world.note_fault("backup");
+                return;
+            }
         };
         // A person who is interrupted or unsure restores again, although peers may have heard of
         // the first restore.
@@ -801,7 +800,8 @@ impl Life {
         let reader = self.world.name(peer);
         let value = |path: &FieldPath| {
             let is_theirs = self.world.may_have(owner, &facts.tag, selector, path);
-            self.world.stored_value(owner, path).filter(|_| is_theirs)
+            let stored = self.world.stored_value(owner, path);
+            if is_theirs { stored } else { None }
         };
         match selector {
             Selector::Field(path) => {

@@ -341,7 +341,14 @@ impl Model {
             .fields
             .iter()
             .filter(move |((node, _), _)| *node == owner);
-        own.map(|((_, path), field)| (path, field.versions.last().filter(|_| !field.removed)))
+        own.map(|((_, path), field)| {
+            let version = if field.removed {
+                None
+            } else {
+                field.versions.last()
+            };
+            (path, version)
+        })
     }
 
     /// The ids of all records of a kind that a node ever had.

@@ -161,7 +161,8 @@ fn write_export(path: &Path, size_bytes: u64) -> io::Result<()> {
             for number in 0..count {
                 mixed = mixed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
                 let start = number * (84_000 / count) + (mixed >> 26);
-                let (start, end) = (time(start), time(start + seconds));
+                let end = time(start + seconds);
+                let start = time(start);
                 let value = match unit {
                     "" => "HKCategoryValueSleepAnalysisAsleepCore".to_owned(),
                     _ => (lowest + (mixed >> 12) % 90).to_string(),

@@ -231,22 +231,18 @@ fn one(
     findings.extend(set(&alice, "note/stays/text").err());
     findings.extend(revoke(&alice, &grants[2]).err());
     findings.extend(compare(&alice));
-    findings.extend(
-        read(&shop.api(), "note/before/text", Some(&names.inviters))
-            .is_ok()
-            .then(|| came_back("before")),
-    );
+    if read(&shop.api(), "note/before/text", Some(&names.inviters)).is_ok() {
+        findings.push(came_back("before"));
+    }
     for node in [&mut alice, &mut shop] {
         findings.extend(spoke_of_a_panic(node));
         node.kill();
         findings.extend(begin(node).err());
     }
     findings.extend(compare(&alice));
-    findings.extend(
-        read(&shop.api(), "note/before/text", Some(&names.inviters))
-            .is_ok()
-            .then(|| came_back("before")),
-    );
+    if read(&shop.api(), "note/before/text", Some(&names.inviters)).is_ok() {
+        findings.push(came_back("before"));
+    }
     findings.extend(set(&alice, "note/stays/text").err());
 
     clock.set("+0");

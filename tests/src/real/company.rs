@@ -111,9 +111,9 @@ fn live(
     let mut fleet = Fleet::start(older.unwrap_or(&plan.exe), &dir, &database.url)?;
     let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(SHARDS);
     // Each shard gets customers on both programs.
-    let exe_of = |number: usize| {
-        let older = older.filter(|_| (number / SHARDS).is_multiple_of(2));
-        older.or(plan.customers_exe.as_deref()).unwrap_or(&plan.exe)
+    let exe_of = |number: usize| match older {
+        Some(older) if (number / SHARDS).is_multiple_of(2) => older,
+        _ => plan.customers_exe.as_deref().unwrap_or(&plan.exe),
     };
     let customers = numbers
         .map(|number| customer(exe_of(number), &dir, &mut fleet, number))

@@ -237,7 +237,9 @@ fn traced(way: &Way, home: &Path, rest: &[String]) -> Vec<String> {
         .to_vec();
     // With seccomp the node stops only at the calls that are traced, but strace then injects no
     // signal.
-    under.extend((!way.dies()).then(|| "--seccomp-bpf".to_owned()));
+    if !way.dies() {
+        under.push("--seccomp-bpf".to_owned());
+    }
     under.extend(["-e".to_owned(), format!("trace={}", way.calls)]);
     for path in way.files.iter().flat_map(|name| named(&home.join(name))) {
         under.extend(["-P".to_owned(), path.display().to_string()]);

@@ -235,7 +235,8 @@ impl Oracle {
                     .filter(|(_, grant)| all || grant.touched)
                 {
                     grant.touched = false;
-                    findings.extend(grant.compare(id, api, listed.get(id).filter(|_| all)).err());
+                    let listed = if all { listed.get(id) } else { None };
+                    findings.extend(grant.compare(id, api, listed).err());
                 }
             }
         }

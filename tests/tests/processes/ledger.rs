@@ -237,8 +237,8 @@ fn by_month(payments: impl Iterator<Item = (usize, i64)>) -> BTreeMap<usize, (us
     let mut months = BTreeMap::new();
     for (month, cents) in payments {
         let (count, sum) = months.entry(month).or_insert((0, 0));
-        *count = *count + 1;
-        *sum = *sum + cents;
+        *count += 1;
+        *sum += cents;
     }
     months
 }

@@ -159,8 +159,10 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     let mut second = company.new_shard("second").started();
     let ana = world.person("ana");
     let ben = world.person("ben");
-    let _ = (first.meets(&ana), second.meets(&ben));
-    let (_, bens) = (lend(&ana, "Arles"), lend(&ben, "Brest"));
+    let _ = first.meets(&ana);
+    let _ = second.meets(&ben);
+    lend(&ana, "Arles");
+    let bens = lend(&ben, "Brest");
     first.does(&format!(
         "mirror set --url-file {}",
         company.url_file.display()

@@ -204,8 +204,11 @@ impl Sources {
 
     fn find(&self, text: &str) -> Vec<(&Path, Range<usize>)> {
         let wanted = Packed::of(text).bytes;
+        if wanted.is_empty() {
+            return Vec::new();
+        }
         let mut found = Vec::new();
-        for (path, source) in self.0.iter().filter(|_| !wanted.is_empty()) {
+        for (path, source) in &self.0 {
             let places = &source.packed.places;
             let matches = source.packed.bytes.match_indices(&wanted);
             found.extend(matches.map(|(at, _)| {

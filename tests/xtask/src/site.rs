@@ -79,7 +79,10 @@ fn answer(mut stream: &TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
         shared.asked.push(head.clone());
         shared.folder.clone()
     };
-    let (Some(folder), Some(path)) = (folder, head.split(' ').nth(1)) else {
+    let Some(folder) = folder else {
+        return Ok(());
+    };
+    let Some(path) = head.split(' ').nth(1) else {
         return Ok(());
     };
     let name = path

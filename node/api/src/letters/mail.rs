@@ -169,7 +169,11 @@ impl Proceeding {
 
     /// That attempt, if the letter still waits because it bounced or its outcome is unknown.
     pub fn mishap(&self) -> Option<&Mailing> {
-        self.mailing().filter(|_| self.is_unsent())
+        if self.is_unsent() {
+            self.mailing()
+        } else {
+            None
+        }
     }
 
     /// Whether the newest letter may have left, although it does not count as sent.

@@ -75,8 +75,10 @@ async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
         }
     };
     let bytes = Vec::from_iter(ORIGINAL_FIELDS.into_iter().map_while(piece)).concat();
+    if bytes.is_empty() {
+        return Err(NodeRefusal::NoFile {}.into());
+    }
     let name = value("file_name")
-        .filter(|_| !bytes.is_empty())
         .ok_or(NodeRefusal::NoFile {})?
         .to_string();
     // The shop chose the name, and must not choose an ending that makes it a program.

@@ -136,7 +136,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         notes,
         shape,
     } = read;
-    let original = original.filter(|_| format.is_paper());
+    let original = if format.is_paper() { original } else { None };
     let table = match notes.table {
         Some(table) if request.ask => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
@@ -207,7 +207,9 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
     }
-    if let Some(kind) = kinds.first().filter(|_| !dry_run) {
+    if let Some(kind) = kinds.first()
+        && !dry_run
+    {
         let titles = notes
             .columns
             .into_iter()

@@ -131,7 +131,7 @@ impl Retries {
             return None;
         };
         retry.changed = now;
-        retry.tries = retry.tries + 1;
+        retry.tries += 1;
         Some(code.clone())
     }
 

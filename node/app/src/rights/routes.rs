@@ -61,11 +61,7 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
     };
     let is_by_due = is_waiting || ours == Some(false);
     let order = |request: &RequestJson| {
-        let due = request
-            .next
-            .as_ref()
-            .filter(|_| is_by_due)
-            .map(|_| request.due);
+        let due = (is_by_due && request.next.is_some()).then_some(request.due);
         (due.is_none(), due, request.asked)
     };
     Ok(others.merge(&page, own, order).await)

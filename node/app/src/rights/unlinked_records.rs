@@ -218,7 +218,8 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
         text,
     } in clues
     {
-        let (text, words) = (text.trim(), key(text));
+        let words = key(text);
+        let text = text.trim();
         match sort {
             Sort::Number if of(&NUMBER_FIELDS).contains(&text) => {
                 note(SameWord::Number, *is_own_word)
@@ -250,11 +251,13 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
                     },
                     *is_own_word,
                 );
-                for postcode in clues.iter().filter(has_postcode).filter(|_| is_whole) {
-                    note(
-                        SameWord::NameAndPostcode,
-                        *is_own_word || postcode.is_own_word,
-                    );
+                if is_whole {
+                    for postcode in clues.iter().filter(has_postcode) {
+                        note(
+                            SameWord::NameAndPostcode,
+                            *is_own_word || postcode.is_own_word,
+                        );
+                    }
                 }
             }
             _ => {}

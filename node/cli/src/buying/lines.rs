@@ -206,11 +206,11 @@ fn tariff(tariff: &TariffJson) -> Option<String> {
             .filter_map(day)
             .chain([hours.as_str()])
             .join(" ");
-        let when = with_zone(
-            lang(),
-            when,
-            tariff.zone.as_deref().filter(|_| !rate.is_by_meter()),
-        );
+        let when = if rate.is_by_meter() {
+            when
+        } else {
+            with_zone(lang(), when, tariff.zone.as_deref())
+        };
         translate(msg!("wishes-price-rate", when, ..price(&rate.kwh)))
     });
     Some(

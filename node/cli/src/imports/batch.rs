@@ -166,7 +166,9 @@ impl<'c> Batch<'c> {
                 .iter()
                 .any(|file| file.state == ImportedFileState::Read)
         });
-        let failed = failed.or(may_be_payments.filter(|_| all.is_none()));
+        if all.is_none() {
+            failed = failed.or(may_be_payments);
+        }
         Ok((all, failed))
     }
 
@@ -242,10 +244,11 @@ impl<'c> Batch<'c> {
                     )
                     .await;
                 // The person has just seen the rows.
-                answer
-                    .iter_mut()
-                    .filter(|_| !is_json())
-                    .for_each(|answer| answer.table = None);
+                if !is_json()
+                    && let Ok(answer) = &mut answer
+                {
+                    answer.table = None;
+                }
             }
             Some(table) if !is_json() => table_map::explain(&table),
             _ => {}
@@ -293,6 +296,12 @@ impl<'c> Batch<'c> {
         };
         let given = args.map.as_deref().map(table_map::text).transpose()?;
         let replace = matches!(sending, Sending::Answered { replace: true, .. });
+        // A map from the person's answers already names the kind.
+        let kind = if answered.is_some() {
+            None
+        } else {
+            args.kind.as_ref()
+        };
         let request = ImportFile {
             dry_run,
             me: args.me,
@@ -303,8 +312,7 @@ impl<'c> Batch<'c> {
         }
         .name(&file.name)
         .format(args.format.as_ref())
-        // A map from the person's answers already names the kind.
-        .kind(args.kind.as_ref().filter(|_| answered.is_none()))
+        .kind(kind)
         .map(answered.or(given.as_deref()))
         .about(args.about.as_ref())
         .number(args.number.as_ref())

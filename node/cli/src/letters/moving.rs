@@ -127,13 +127,17 @@ fn checklist(view: &MoveJson) -> Vec<String> {
     let is_planned = view.stage != MoveStage::Unplanned;
     if is_planned {
         lines.push(translate(moving::title(view, lang())));
-        lines.extend(view.stage.is_pending().then(|| new_address(view)));
+        if view.stage.is_pending() {
+            lines.push(new_address(view));
+        }
         lines.extend([translate(moving::status(view)), String::new()]);
     }
     for group in view.items.chunk_by(|one, next| one.role == next.role) {
         let [title, needs] = moving::role_texts(group[0].role, lang());
         lines.push(title);
-        lines.extend((view.stage != MoveStage::Cancelled).then(|| format!("  {needs}")));
+        if view.stage != MoveStage::Cancelled {
+            lines.push(format!("  {needs}"));
+        }
         for task in group {
             let handle = task.who.as_ref().unwrap_or(&task.id);
             let name = plain(&if *handle == task.company {
@@ -147,12 +151,9 @@ fn checklist(view: &MoveJson) -> Vec<String> {
                 name
             };
             lines.push(format!("  - {line}"));
-            lines.extend(
-                task.needs
-                    .iter()
-                    .filter(|_| task.state.is_open())
-                    .map(|needs| format!("    {needs}")),
-            );
+            if task.state.is_open() {
+                lines.extend(task.needs.iter().map(|needs| format!("    {needs}")));
+            }
         }
     }
     let next: &[&str] = match view.stage {

@@ -65,10 +65,9 @@ impl NoticeOptions {
                 notice("letter-how-country");
             }
         }
-        self.number = self.number.take().or(known
-            .company
-            .number
-            .filter(|_| !kind.is_tenancy() && known.contracts.len() <= 1));
+        if self.number.is_none() && !kind.is_tenancy() && known.contracts.len() <= 1 {
+            self.number = known.company.number;
+        }
         if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.is_asked() {
             let question = translate(if kind.is_tenancy() {
                 "letter-home"

@@ -48,10 +48,10 @@ impl<'a> Pictures<'a> {
                 "\n",
             ]);
         }
-        let window = terminal_size::terminal_size_of(io::stdout());
-        let Some((columns, rows)) =
-            window.filter(|_| self.png.is_none() && self.svg.is_none() && !is_accessible())
-        else {
+        if self.png.is_some() || self.svg.is_some() || is_accessible() {
+            return print_bytes(said.as_bytes());
+        }
+        let Some((columns, rows)) = terminal_size::terminal_size_of(io::stdout()) else {
             return print_bytes(said.as_bytes());
         };
         let columns = usize::from(columns.0.max(1));

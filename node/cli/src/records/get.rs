@@ -106,11 +106,10 @@ fn is_technical(field: &str) -> bool {
 }
 
 fn field(item: &FieldJson) -> Row {
-    let source = item
-        .peer
-        .clone()
-        .filter(|_| item.source != SOURCE_COMPUTED)
-        .unwrap_or_else(|| source(&item.source));
+    let source = match &item.peer {
+        Some(peer) if item.source != SOURCE_COMPUTED => peer.clone(),
+        _ => source(&item.source),
+    };
     row! {
         "column-path" => item.path,
         "column-value" => in_table(item),

@@ -65,7 +65,9 @@ fn heading_line(id: &str) -> String {
 
 fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
     let mut lines = vec![heading_line(heading)];
-    lines.extend(tallies.is_empty().then(|| translate("rights-list-nothing")));
+    if tallies.is_empty() {
+        lines.push(translate("rights-list-nothing"));
+    }
     for tally in tallies {
         let what = if is_annex(&tally.kind) {
             translate(format!("page-kind-{}", tally.kind))
@@ -92,10 +94,9 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
     let mut lines = vec![heading_line("rights-systems")];
     for part in systems {
         let system = &part.system;
-        lines.extend(
-            part.is_empty()
-                .then(|| translate(msg!("rights-system-nothing", system))),
-        );
+        if part.is_empty() {
+            lines.push(translate(msg!("rights-system-nothing", system)));
+        }
         lines.extend(
             part.done().map(|(id, one)| {
                 translate(msg!(id, system, kind = &one.kind, count = one.records))
@@ -142,12 +143,16 @@ fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String
             .map(|one| one.messages().map(translate).join(" "));
         lines.extend(evidence.map(|line| format!("  {line}")));
     }
-    lines.extend((more > 0).then(|| translate(msg!("rights-probable-more", count = more))));
+    if more > 0 {
+        lines.push(translate(msg!("rights-probable-more", count = more)));
+    }
     let is_claimed = records
         .iter()
         .flat_map(|one| &one.evidence)
         .any(|one| one.own_word);
-    lines.extend(is_claimed.then(|| translate("rights-own-word-warning")));
+    if is_claimed {
+        lines.push(translate("rights-own-word-warning"));
+    }
     (!records.is_empty()).then(|| lines.join("\n  "))
 }
 
@@ -331,7 +336,9 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
             .parse::<Selector>()
             .is_ok_and(|selector| selector.is_delicate())
             && !naming.iter().any(|path| parts(path).2 == field);
-        delicate.extend((is_wanted && stays).then(|| format!("{kind}/*/{field}")));
+        if is_wanted && stays {
+            delicate.insert(format!("{kind}/*/{field}"));
+        }
         is_wanted && !stays
     });
     if !delicate.is_empty() {

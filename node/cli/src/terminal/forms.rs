@@ -141,12 +141,12 @@ pub fn name_thing(selector: &str) -> String {
 /// A value that would leave. A computed answer is worded, and says that it is not proven.
 #[must_use]
 pub fn leaving_value(field: &FieldJson) -> String {
-    match ComputedAnswer::parse(&field.path).filter(|_| field.source == SOURCE_COMPUTED) {
-        Some(answer) => {
+    match ComputedAnswer::parse(&field.path) {
+        Some(answer) if field.source == SOURCE_COMPUTED => {
             let worded = answers::json_value(lang(), answer, &field.value);
             translate(msg!("answers-unproven-label", label = worded))
         }
-        None => value_text(&field.value),
+        _ => value_text(&field.value),
     }
 }
 
@@ -154,7 +154,10 @@ fn own_field(selector: &str) -> Option<String> {
     let Ok(Path::Field(FieldPath { record, field })) = selector.parse() else {
         return None;
     };
-    let schema = Schema::of(&record.kind).filter(|_| record.to_string() == "contact/me")?;
+    if record.to_string() != "contact/me" {
+        return None;
+    }
+    let schema = Schema::of(&record.kind)?;
     // A numbered field such as `phone_2` has no label of its own, so its path is shown.
     let line = schema.field(&field).filter(|line| line.name == field)?;
     let name = if lang() == Lang::French {

@@ -155,7 +155,11 @@ fn standings(
             requests: requests
                 .map(|request| (request.answer_due(), request.shown))
                 .collect(),
-            ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
+            ask: if peer.is_some() {
+                ask.map(|ask| ask.shown)
+            } else {
+                None
+            },
         };
         all.push((standing, feed::last_deed(tx, id)?));
     }
@@ -190,7 +194,9 @@ impl CustomerFilter {
     pub fn new(search: &str, purpose: Option<Purpose>) -> Self {
         let mut words = words(search);
         // Signs alone find nobody, rather than everybody.
-        words.extend((words.is_empty() && !search.trim().is_empty()).then(|| search.to_owned()));
+        if words.is_empty() && !search.trim().is_empty() {
+            words.push(search.to_owned());
+        }
         words.truncate(Index::SEARCH_WORDS_MAX);
         Self {
             words,

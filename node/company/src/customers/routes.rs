@@ -53,13 +53,21 @@ async fn customer_table(
 ) -> Reply<CustomerTableJson> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let Page { limit, after } = page(request.limit, request.after.clone())?;
-    let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
+    let at = Positions::read(if others.is_empty() {
+        None
+    } else {
+        after.as_deref()
+    });
     let skipped = if at.0.is_empty() {
         rows_to_skip(after.as_deref())? as usize
     } else {
         0
     };
-    let searched = wanted.purpose.clone().filter(|_| !wanted.words.is_empty());
+    let searched = if wanted.words.is_empty() {
+        None
+    } else {
+        wanted.purpose.clone()
+    };
     if let Some(purpose) = searched.clone() {
         api.run(audit::Searched(purpose)).await?;
     }
@@ -334,7 +342,11 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
             }
         }
     }
-    let first = waiting.first().filter(|_| !systems.is_empty());
+    let first = if systems.is_empty() {
+        None
+    } else {
+        waiting.first()
+    };
     Ok(first.map(|(_, since)| HeldPurgesJson {
         people: waiting.len(),
         since: Time(*since),
@@ -397,7 +409,9 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
                 .map(|(due, request)| (*due, *request, *id)),
         );
         asks.extend(one.standing.ask);
-        doubted.extend(one.standing.is_doubted.then_some(*id));
+        if one.standing.is_doubted {
+            doubted.push(*id);
+        }
     }
     requests.sort_unstable();
     asks.sort_unstable();

@@ -139,15 +139,15 @@ impl Sheet {
                 .expect("all rows are equally long, and in memory");
         };
         let label = |selector: &str| things::selector_label(locale, selector);
-        let headings = HEADINGS
+        let mut headings = HEADINGS
             .iter()
             .map(|id| locale.text(id))
-            .chain(columns.iter().map(|column| label(column)));
-        write(
-            headings
-                .chain(has_rest.then(|| locale.text("customers-column-rest")))
-                .collect(),
-        );
+            .chain(columns.iter().map(|column| label(column)))
+            .collect_vec();
+        if has_rest {
+            headings.push(locale.text("customers-column-rest"));
+        }
+        write(headings);
         for (cells, values) in &self.rows {
             let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);
             let own = columns.iter().map(|column| {

@@ -83,7 +83,10 @@ pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<R
     let counts = tokio::select! {
         biased;
         _ = lease.lapsed() => None,
-        counts = recent_counts(&api) => Some(counts?).filter(|_| lease.confirm().is_ok()),
+        counts = recent_counts(&api) => {
+            let counts = counts?;
+            lease.confirm().is_ok().then_some(counts)
+        }
     };
     let own = of_node(&api);
     Ok(answer(counts.map_or_else(

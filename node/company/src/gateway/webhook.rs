@@ -219,10 +219,10 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
                 for (bell, news) in due {
                     let id = bell.webhook.id();
                     let delivery = all.entry((id, news.kind())).or_insert_with(Delivery::new);
-                    match delivery
-                        .not_before
-                        .filter(|_| delivery.delivered != Some(news))
-                    {
+                    if delivery.delivered == Some(news) {
+                        continue;
+                    }
+                    match delivery.not_before {
                         Some(at) if is_ahead(at) => wake = wake.min(at),
                         Some(_) => {
                             delivery.not_before = None;

@@ -189,12 +189,11 @@ pub async fn keep_following(api: &Api, client: &Client) {
                 .ok()
                 .map(|about| Duration::from_secs(about.round_s));
         }
-        sleep(
-            round
-                .filter(|_| is_current)
-                .map_or(RETRY, |round| round.clamp(PAUSE_MIN, PAUSE_MAX)),
-        )
-        .await;
+        let pause = match round {
+            Some(round) if is_current => round.clamp(PAUSE_MIN, PAUSE_MAX),
+            _ => RETRY,
+        };
+        sleep(pause).await;
     }
 }
 

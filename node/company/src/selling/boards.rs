@@ -163,8 +163,9 @@ impl Boards {
             let need = &wish.need;
             let belongs = need.category == board.category && need.area.country() == board.country;
             let is_open = now < need.until() && need.until() <= latest;
-            if belongs && is_open && areas.iter().any(|area| area.overlaps(&need.area)) {
-                new.extend(listed.add(&mut self.heard, id, wish).then_some(id));
+            let is_in_area = areas.iter().any(|area| area.overlaps(&need.area));
+            if belongs && is_open && is_in_area && listed.add(&mut self.heard, id, wish) {
+                new.push(id);
             }
         }
         for gone in &page.gone {

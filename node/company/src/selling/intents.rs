@@ -475,10 +475,10 @@ pub fn can_be_chosen(quote: &OwnView) -> bool {
 
 /// Whether this is a running quote that was not chosen, and whose wish is no longer open.
 pub async fn is_closed(api: &Api, quote: &OwnView) -> Result<bool, Failure> {
-    let Some(wish) = quote
-        .wish
-        .filter(|_| quote.ended.is_none() && quote.chosen_by.is_empty())
-    else {
+    if quote.ended.is_some() || !quote.chosen_by.is_empty() {
+        return Ok(false);
+    }
+    let Some(wish) = quote.wish else {
         return Ok(false);
     };
     if quote.person.is_some() {

@@ -264,10 +264,11 @@ fn describe(
 ) -> OwnOfferJson {
     let outbox = api.kept::<Outbox>();
     let place = |(market, has): &(_, bool)| OfferPlaceJson {
-        problem: outbox
-            .problem(view.id, market)
-            .filter(|_| !has)
-            .map(str::to_owned),
+        problem: if *has {
+            None
+        } else {
+            outbox.problem(view.id, market).map(str::to_owned)
+        },
         market: market.to_string(),
         state: if *has {
             OfferDelivery::Sent
@@ -278,7 +279,7 @@ fn describe(
     };
     let is_owner = reader == Reader::Owner;
     let is_standing = view.wish.is_none() && view.ended.is_none();
-    let named = view.chosen_by.iter().filter(|_| is_owner);
+    let named: &[_] = if is_owner { &view.chosen_by } else { &[] };
     OwnOfferJson {
         offer: view.id.long(),
         name: view.offer.name.clone(),
@@ -309,6 +310,7 @@ fn describe(
             })
             .collect(),
         choices: named
+            .iter()
             .map(|by| OwnChoiceJson {
                 who: roster.who(by.person),
                 at: Time(by.at),

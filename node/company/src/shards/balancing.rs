@@ -111,7 +111,10 @@ fn by_emptiness(call: &Call) -> Vec<u8> {
 
 /// Keeps the number of customers in this shard's notice, once there are several shards.
 pub async fn keep_counting(api: Api) {
-    let (Some(shards), Some(shard)) = (api.shards(), &api.node().shard) else {
+    let Some(shards) = api.shards() else {
+        return;
+    };
+    let Some(shard) = &api.node().shard else {
         return;
     };
     let mut moved = api.event_buffer().changes.feed();

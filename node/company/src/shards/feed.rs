@@ -40,9 +40,10 @@ pub(super) async fn read(call: &Call) -> Outcome {
                 outcome = news(call, &positions) => outcome.map(|()| true)?,
             };
         if !looks_again {
-            return owing
-                .filter(|_| page.items.is_empty())
-                .map_or_else(|| Ok(Json(page).into_response()), Err);
+            return match owing {
+                Some(refusal) if page.items.is_empty() => Err(refusal),
+                _ => Ok(Json(page).into_response()),
+            };
         }
     }
 }
@@ -92,9 +93,12 @@ async fn next_page(
             .0
             .iter_mut()
             .find(|position| position.shard == shard);
-        let Some(position) = position.filter(|_| items.len() + page.items.len() <= limit) else {
+        let Some(position) = position else {
             continue;
         };
+        if items.len() + page.items.len() > limit {
+            continue;
+        }
         position.after = Some(page.cursor.parse()?);
         position.is_relisting &= page.items.len() == share;
         served.extend(page.items.first().map(|_| shard));

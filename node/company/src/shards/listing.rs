@@ -66,10 +66,11 @@ fn merged(
         .flat_map(|(_, page)| page.items)
         .sorted_by_cached_key(place);
     let items = sorted.by_ref().take(limit).collect_vec();
-    let next = items
-        .last()
-        .filter(|_| has_more || sorted.next().is_some())
-        .and_then(place);
+    let next = if has_more || sorted.next().is_some() {
+        items.last().and_then(place)
+    } else {
+        None
+    };
     Ok(Json(MergedItems {
         items,
         next,

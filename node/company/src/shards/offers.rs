@@ -72,12 +72,12 @@ pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> It
         .next_back()
         .and_then(|offer| offer.issued_ms);
     items.retain(|offer| offer.issued_ms >= last);
-    Items {
-        next: last
-            .filter(|_| has_more || items.len() < count)
-            .map(|at| at.to_string()),
-        items,
-    }
+    let next = if has_more || items.len() < count {
+        last.map(|at| at.to_string())
+    } else {
+        None
+    };
+    Items { next, items }
 }
 
 /// How selling stands in the whole company.

@@ -144,7 +144,7 @@ async fn page_of_wishes(
         let Some(page) = part::<IntentsJson>(&asked, shard).await? else {
             continue;
         };
-        all.found = all.found + page.found;
+        all.found += page.found;
         all.cut = all.cut || page.cut;
         all.behind.extend(page.behind);
         if room == 0 {

@@ -15,7 +15,10 @@ fn as_of(year: i16, month: i8) -> AsOf {
 /// The books of records of one kind, each written as `FIELD=TEXT,…`.
 fn books(of: &str, records: &[String]) -> Books {
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
-        for (place, record) in records.iter().enumerate().filter(|_| kind == of) {
+        if kind != of {
+            return;
+        }
+        for (place, record) in records.iter().enumerate() {
             let pairs = record.split(',').filter_map(|pair| pair.split_once('='));
             let cells = pairs.map(|(field, text)| Cell {
                 field: field.into(),

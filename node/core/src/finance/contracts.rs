@@ -87,11 +87,9 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
                 own.day
             };
             let late = days_between(series.next(), known_until);
-            found.extend(
-                (late <= MISSED_DAYS.max(series.rhythm.slack()))
-                    .then(|| contract(&series))
-                    .flatten(),
-            );
+            if late <= MISSED_DAYS.max(series.rhythm.slack()) {
+                found.extend(contract(&series));
+            }
         }
     }
     found.sort_by(|one, other| {

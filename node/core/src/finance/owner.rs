@@ -69,8 +69,9 @@ impl Owner {
                 middle: parts(&middle.join(" ")),
                 family: parts(family),
             };
-            self.names
-                .extend((!name.given.is_empty() && !name.family.is_empty()).then_some(name));
+            if !name.given.is_empty() && !name.family.is_empty() {
+                self.names.push(name);
+            }
         }
     }
 

@@ -74,7 +74,7 @@ impl Day {
         self.intervals.retain(|(start, end, amount)| {
             let is_new = *start >= reached;
             if is_new {
-                sum = sum + amount;
+                sum += amount;
                 covered = covered + end - start;
                 reached = *end;
             }
@@ -82,7 +82,10 @@ impl Day {
         });
         let most = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
         let has_gaps = covered < SHORT_DAY_SECONDS;
-        let whole = most(self.whole).or(most(self.shares).filter(|_| has_gaps));
+        let whole = match most(self.whole) {
+            None if has_gaps => most(self.shares),
+            whole => whole,
+        };
         let intervals = if whole.is_some() && has_gaps {
             Vec::new()
         } else {
@@ -191,13 +194,17 @@ impl Meters {
             (end - start + DAY_SECONDS / 2) / DAY_SECONDS
         });
         // The date of a longer reading may be the day on which it was billed.
-        let dated = day(row.label("date"), zone).filter(|_| days <= 1);
-        let Some(first) = dated
-            .or_else(|| day(row.label("from"), zone))
-            .filter(|_| days <= DAYS_MAX)
-        else {
+        let dated = if days <= 1 {
+            day(row.label("date"), zone)
+        } else {
+            None
+        };
+        let Some(first) = dated.or_else(|| day(row.label("from"), zone)) else {
             return;
         };
+        if days > DAYS_MAX {
+            return;
+        }
         if first > self.today {
             return;
         }
@@ -209,8 +216,8 @@ impl Meters {
             self.skipped += 1;
             return;
         }
-        made.shares = made.shares + shares;
-        made.series = made.series + usize::from(is_new);
+        made.shares += shares;
+        made.series += usize::from(is_new);
         let meter = self.name(row.label("meter"));
         let source = self.name(&row.source);
         let series = self.series.entry(of).or_default();

@@ -117,7 +117,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         let mut rest = amount;
         for place in earlier {
             let taken = rest.min(left[place]);
-            rest = rest - taken;
+            rest -= taken;
             left[place] = left[place] - taken;
         }
         let decisive = &all[if one.has_own_category { at } else { best }].payment;

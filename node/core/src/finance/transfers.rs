@@ -328,8 +328,8 @@ impl Card {
         }
         for (_, owed) in self.open.range_mut(window) {
             let taken = amount.min(*owed);
-            amount = amount - taken;
-            *owed = *owed - taken;
+            amount -= taken;
+            *owed -= taken;
         }
         true
     }

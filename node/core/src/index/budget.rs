@@ -74,7 +74,9 @@ impl Budgets {
         if let Some((party, bytes)) = charge_of(record) {
             self.all[party.0 as usize] -= bytes;
             let left = self.each.remove(&party).unwrap_or(bytes) - bytes;
-            self.each.extend((left > 0).then_some((party, left)));
+            if left > 0 {
+                self.each.insert(party, left);
+            }
         }
     }
 

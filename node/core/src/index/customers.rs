@@ -45,13 +45,14 @@ struct Sought {
 impl Sought {
     fn new(words: &[String]) -> Self {
         let digits = words.concat();
+        let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());
         Self {
             words: words
                 .iter()
                 .take(Index::SEARCH_WORDS_MAX)
                 .map(|word| Words::of(word, 1))
                 .collect(),
-            phone: phone_key(&digits).filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit())),
+            phone: if is_number { phone_key(&digits) } else { None },
         }
     }
 

@@ -80,7 +80,11 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let start = into.len();
     into.extend([0; FLAGS_AT]);
     // Only the table of customers needs it, and a company has many more records of other kinds.
-    let customer = record.customer.filter(|_| record.kind == "contact");
+    let customer = if record.kind == "contact" {
+        record.customer
+    } else {
+        None
+    };
     let ids = flag(record.giver.is_some(), HAS_GIVER) | flag(customer.is_some(), HAS_CUSTOMER);
     into.push(flag(record.is_linked, IS_LINKED) | ids);
     into.extend(
@@ -231,18 +235,19 @@ impl<'a> Record<'a> {
     }
 
     pub(super) fn giver(self) -> Option<RelationshipId> {
-        let giver = self.0[FLAGS_AT + 1..]
-            .first_chunk()
-            .filter(|_| self.0[FLAGS_AT] & HAS_GIVER != 0);
+        if self.0[FLAGS_AT] & HAS_GIVER == 0 {
+            return None;
+        }
+        let giver = self.0[FLAGS_AT + 1..].first_chunk();
         giver.copied().map(RelationshipId::from_bytes)
     }
 
     /// The customer whom a contact is about.
     pub(super) fn customer(self) -> Option<RelationshipId> {
-        let customer = self
-            .after_giver()
-            .first_chunk()
-            .filter(|_| self.0[FLAGS_AT] & HAS_CUSTOMER != 0);
+        if self.0[FLAGS_AT] & HAS_CUSTOMER == 0 {
+            return None;
+        }
+        let customer = self.after_giver().first_chunk();
         customer.copied().map(RelationshipId::from_bytes)
     }
 
@@ -272,8 +277,11 @@ impl<'a> Record<'a> {
     /// The field that names it. Its time and source may be missing.
     pub(super) fn name(self) -> Option<Field<'a>> {
         let at = u32::from_le_bytes(*self.0[NAME_AT..].first_chunk()?) as usize;
+        if at == 0 {
+            return None;
+        }
         Fields {
-            rest: self.0.get(at..).filter(|_| at > 0)?,
+            rest: self.0.get(at..)?,
             at: 0,
             source: &[],
         }

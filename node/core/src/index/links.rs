@@ -83,7 +83,9 @@ impl Index {
         for (kind, table) in &self.tables {
             let mut found = Vec::new();
             table.pages.scan(folded, |record| {
-                found.extend((!record.is_linked() && fits(record)).then_some(record))
+                if !record.is_linked() && fits(record) {
+                    found.push(record);
+                }
             });
             let first = page(
                 found,

@@ -351,11 +351,10 @@ impl Aggregate<Sum, Value> for ExactSum {
             return Ok(Value::Null);
         };
         let text = total.normalize().to_string();
-        Ok(text
-            .parse()
-            .ok()
-            .filter(|_| !has_decimals)
-            .map_or_else(|| decimal(text), Value::Integer))
+        match text.parse() {
+            Ok(integer) if !has_decimals => Ok(Value::Integer(integer)),
+            _ => Ok(decimal(text)),
+        }
     }
 }
 

@@ -221,7 +221,9 @@ impl Table {
         let page = &mut self.pages.0[number];
         if number != self.open && page.0.len() * 2 < page.0.capacity() {
             *page = Arc::new(RecordPage::of(&page.0, 0));
-            self.empty.extend(page.0.is_empty().then_some(number));
+            if page.0.is_empty() {
+                self.empty.push(number);
+            }
         }
     }
 

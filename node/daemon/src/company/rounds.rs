@@ -213,7 +213,9 @@ impl Rounds<'_> {
         for (item, is_written) in items.into_iter().zip(&are_written) {
             let version = item.version + i64::from(*is_written);
             versions.push((item.name.clone(), version));
-            written.extend(is_written.then_some(Item { version, ..item }));
+            if *is_written {
+                written.push(Item { version, ..item });
+            }
         }
         self.node.engine.run(Published(written)).await?;
         self.known.extend(versions);

@@ -43,7 +43,11 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         ..BackupsJson::default()
     };
     let Some(folder) = schedule.folder(&api).cloned() else {
-        let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
+        let before = if schedule.last_saved.is_some() {
+            schedule.chosen
+        } else {
+            None
+        };
         return Ok(BackupsJson {
             before_restore: before.map(|one| one.path.display().to_string()),
             ..shown
@@ -73,12 +77,10 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
 /// Checks that there is a recent backup. A home that was set up today has none yet, which is said
 /// but passes.
 pub async fn examine(api: &Api) -> Option<Check> {
-    let last = api
-        .row::<Schedule>()
-        .await
-        .ok()
-        .filter(|_| api.node().shard.is_none())?
-        .last;
+    if api.node().shard.is_some() {
+        return None;
+    }
+    let last = api.row::<Schedule>().await.ok()?.last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         return Some(

@@ -43,7 +43,11 @@ impl Row for Schedule {
 
 impl Schedule {
     pub fn folder(&self, api: &Api) -> Option<&Folder> {
-        self.chosen_here(api).filter(|_| self.last_saved.is_some())
+        if self.last_saved.is_some() {
+            self.chosen_here(api)
+        } else {
+            None
+        }
     }
 
     /// The folder, unless this home was restored since it was chosen. A restored home must leave

@@ -71,8 +71,8 @@ impl<E> Turns<E> {
     }
 
     pub(super) fn push(&mut self, arrival: Arrival, event: E) {
-        self.arrivals = self.arrivals + 1;
-        self.waiting = self.waiting + 1;
+        self.arrivals += 1;
+        self.waiting += 1;
         self.waiting_bytes += arrival.size_bytes;
         let queue = self.queues.entry(arrival.lane).or_insert(Queue {
             events: VecDeque::new(),
@@ -112,7 +112,7 @@ impl<E> Turns<E> {
             self.queues.remove(&lane);
         }
         self.virtual_now = start;
-        self.waiting = self.waiting - 1;
+        self.waiting -= 1;
         self.waiting_bytes -= arrival.size_bytes;
         Some(event)
     }

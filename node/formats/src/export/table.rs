@@ -93,7 +93,9 @@ pub fn no_formula(cell: &str) -> String {
             }
             _ => false,
         };
-        safe.extend(may_run.then_some('\''));
+        if may_run {
+            safe.push('\'');
+        }
         safe.push_str(part);
     }
     safe

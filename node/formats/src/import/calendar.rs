@@ -147,7 +147,9 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
                 .get(&events[at].entry.get("title"))
                 .copied()
                 .unwrap_or(newest);
-            replaced_by.extend((later != at).then(|| (at, events[later].entry.line())));
+            if later != at {
+                replaced_by.insert(at, events[later].entry.line());
+            }
         }
         let Event {
             entry, occurrence, ..
@@ -297,10 +299,11 @@ impl<'l> Property<'l> {
     fn moment(&self, zones: &Zones) -> Option<Moment> {
         let value = self.value.trim();
         let time = value.trim_end_matches('Z').parse::<DateTime>().ok()?;
-        let name = self
-            .zone()
-            .filter(|_| !value.ends_with('Z'))
-            .unwrap_or_default();
+        let name = if value.ends_with('Z') {
+            ""
+        } else {
+            self.zone().unwrap_or_default()
+        };
         let by_name = || self.known_zone()?.to_timestamp(time).ok();
         let by_file = || zones.moment(name, time);
         // For a name such as `(UTC+01:00) Our office`, calcard only guesses a zone from the offset.

@@ -122,10 +122,14 @@ impl Beside {
     }
 
     fn word(&mut self, word: &str) -> Option<()> {
-        if let Some(found) = measure(word).filter(|_| self.measure.is_none()) {
+        if let Some(found) = measure(word)
+            && self.measure.is_none()
+        {
             self.measure = Some(found);
+        } else if self.way.is_none() {
+            self.way = Some(Way::of(word)?);
         } else {
-            self.way = Some(Way::of(word).filter(|_| self.way.is_none())?);
+            return None;
         }
         Some(())
     }
@@ -384,14 +388,19 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
         rest = behind.trim_start_matches(separates);
         if is_digit {
             *numbers.iter_mut().find(|number| number.is_empty())? = word;
-        } else if let Some(month) = month(word).filter(|_| month_named.is_none()) {
+        } else if let Some(month) = month(word)
+            && month_named.is_none()
+        {
             month_named = Some(month);
         } else if !is_filler(word) {
             return None;
         }
     }
     let [first, second] = numbers;
-    let month = month_named.filter(|_| !second.is_empty())?;
+    if second.is_empty() {
+        return None;
+    }
+    let month = month_named?;
     Some(if first.len() == 4 {
         (second, month, first)
     } else {
@@ -671,8 +680,10 @@ pub(super) fn plain_number(text: &str) -> Option<Decimal> {
     let text = text.trim();
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (whole, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));
-    let size = Decimal::parse(&format!("0{whole}.{fraction}0"))
-        .filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
+    if whole.is_empty() && fraction.is_empty() {
+        return None;
+    }
+    let size = Decimal::parse(&format!("0{whole}.{fraction}0"))?;
     Some(if text.starts_with('-') {
         size.negated()
     } else {

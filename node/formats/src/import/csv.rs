@@ -309,7 +309,11 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             _ => u64::MAX,
         });
     let has_map = is_remembered || hints.map.is_some();
-    let understood = Some(understood).filter(|_| table.is_money() || readings.is_some() || has_map);
+    let understood = if table.is_money() || readings.is_some() || has_map {
+        Some(understood)
+    } else {
+        None
+    };
     let notes = Notes {
         columns: table.into_names(),
         table: understood,
@@ -336,17 +340,17 @@ fn kind_of(
         .as_ref()
         .is_none_or(|kind| kind.as_str() == "contact");
     let has_amounts = map.is_some_and(TableMap::has_amounts);
-    let payments = Kind::parse("transaction").ok();
-    match payments.filter(|_| {
-        is_open && (has_amounts || columns.may_be_payments(by_titles.as_ref().and_then(Schema::of)))
-    }) {
-        Some(payments) => Ok((payments, !has_amounts)),
-        None => by_titles
-            .map(|kind| (kind, false))
-            .ok_or(ImportError::NeedsKind {
-                format: Format::Csv,
-            }),
+    if is_open
+        && (has_amounts || columns.may_be_payments(by_titles.as_ref().and_then(Schema::of)))
+        && let Ok(payments) = Kind::parse("transaction")
+    {
+        return Ok((payments, !has_amounts));
     }
+    by_titles
+        .map(|kind| (kind, false))
+        .ok_or(ImportError::NeedsKind {
+            format: Format::Csv,
+        })
 }
 
 /// Whether the running balance shows that the amounts are not where the map says, as in another

@@ -70,8 +70,8 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             );
             entry.number("amount", plain_number(cell(1)));
             entry
-        } else if let Some((start, minutes)) =
-            ending_at(rows, at).filter(|_| header.starts_with(&OLD))
+        } else if let Some((start, minutes)) = ending_at(rows, at)
+            && header.starts_with(&OLD)
         {
             clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
         } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {

@@ -147,7 +147,11 @@ impl<'d> Linked<'d> {
             .collect();
         Self {
             by_link,
-            only: all.first().copied().filter(|_| all.len() == 1),
+            only: if all.len() == 1 {
+                all.first().copied()
+            } else {
+                None
+            },
         }
     }
 

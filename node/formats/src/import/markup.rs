@@ -106,7 +106,9 @@ impl Document {
                 }
                 Ok(_) => continue,
             };
-            if let Some(last) = elements.last_mut().filter(|_| takes_text) {
+            if let Some(last) = elements.last_mut()
+                && takes_text
+            {
                 last.text.push_str(more.trim_matches(['\r', '\n']));
             }
         }

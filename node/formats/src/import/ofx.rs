@@ -134,11 +134,10 @@ fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
     let is_debit = |entry: &&Entry| {
         entry.get("booking_text") == "DEBIT" && !matches!(&*entry.get("amount"), "" | "0")
     };
-    payments
-        .iter()
-        .find(is_debit)
-        .filter(|_| !payments.iter().any(has_minus))
-        .map(Entry::line)
+    if payments.iter().any(has_minus) {
+        return None;
+    }
+    payments.iter().find(is_debit).map(Entry::line)
 }
 
 fn sign_by_type(payment: &mut ImportItem) {

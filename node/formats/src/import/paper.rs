@@ -291,8 +291,9 @@ impl Reading {
             .checked_mul(base.millionths()?)?
             .checked_add(UNITS_A_CENT / 2)?
             / UNITS_A_CENT;
-        self.discounts
-            .extend((cents > 0).then(|| (until, Decimal::new(cents, 2))));
+        if cents > 0 {
+            self.discounts.push((until, Decimal::new(cents, 2)));
+        }
         Some(())
     }
 

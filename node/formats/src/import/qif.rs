@@ -88,7 +88,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             // A split without a category has no `S`, so it begins where a letter repeats.
             if matches!(letter, "S" | "E" | "$") {
                 if letter == "S" || split == 0 || of_split.contains(&letter) {
-                    split = split + 1;
+                    split += 1;
                     of_split = Vec::new();
                 }
                 of_split.push(letter);

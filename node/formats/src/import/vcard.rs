@@ -335,12 +335,12 @@ impl Reading {
 /// Rewrites a date with a placeholder year (`1604-02-29`) in the standard form (`--02-29`).
 fn without_omitted_year(property: &Property, held: Held) -> Held {
     match (property.parameter(OMITTED_YEAR), held) {
-        (Some(year), Held::Text(text)) => {
-            match text.trim().strip_prefix(year).filter(|_| !year.is_empty()) {
-                Some(day) => Held::Text(format!("--{}", day.trim_start_matches('-'))),
-                None => Held::Text(text),
+        (Some(year), Held::Text(text)) => match text.trim().strip_prefix(year) {
+            Some(day) if !year.is_empty() => {
+                Held::Text(format!("--{}", day.trim_start_matches('-')))
             }
-        }
+            _ => Held::Text(text),
+        },
         (_, held) => held,
     }
 }

@@ -44,10 +44,10 @@ impl Amount {
     /// The difference, or `None` between two currencies.
     #[must_use]
     pub fn minus(&self, other: &Self) -> Option<Self> {
-        let cents = self
-            .cents
-            .checked_sub(other.cents)
-            .filter(|_| self.currency == other.currency)?;
+        if self.currency != other.currency {
+            return None;
+        }
+        let cents = self.cents.checked_sub(other.cents)?;
         Some(Self {
             cents,
             currency: self.currency.clone(),

@@ -66,10 +66,10 @@ pub(super) fn minute_of(text: &str) -> Option<u16> {
         minute
     };
     let number = |text: &str| {
-        text.parse::<u8>()
-            .ok()
-            .filter(|_| !text.starts_with('+'))
-            .map(u16::from)
+        if text.starts_with('+') {
+            return None;
+        }
+        text.parse::<u8>().ok().map(u16::from)
     };
     let hour = number(hour)?;
     let minute = number(minute).filter(|number| *number < 60 && minute.len() == 2)?;

@@ -43,7 +43,10 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
         once,
         monthly,
         kwh,
-        zone: zone.filter(|_| !rates.is_empty()).unwrap_or_default(),
+        zone: match zone {
+            Some(zone) if !rates.is_empty() => zone,
+            _ => String::new(),
+        },
         rates,
     })
 }

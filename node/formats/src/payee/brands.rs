@@ -139,9 +139,12 @@ fn leading<'w>(
                 glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head)
             });
             let cut = cut.filter(|alias| alias.may_be_cut_to(end) && fits(alias, Strength::Fair));
+            if let Some(alias) = agreed(exact) {
+                return Some((alias, tail));
+            }
+            let alias = agreed(cut)?;
             // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
-            let cut = cut.filter(|_| last == 0 || trades::leading(words).is_none());
-            Some((agreed(exact).or_else(|| agreed(cut))?, tail))
+            (last == 0 || trades::leading(words).is_none()).then_some((alias, tail))
         })
 }
 

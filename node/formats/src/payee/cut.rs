@@ -136,8 +136,10 @@ impl Cut {
                 ..cut
             })
             .or_else(|| {
+                if both == Some(Means::Card) && lead.length != 0 {
+                    return None;
+                }
                 tagged(behind(&PARTY_TAGS), true)
-                    .filter(|_| both != Some(Means::Card) || lead.length == 0)
             })
             .or_else(|| tagged(behind(&["svwz+"]), false))
             .unwrap_or_else(|| Self::named(&words, &lead, both, is_exact));
@@ -174,8 +176,8 @@ impl Cut {
             };
         }
         // In `LOYER SCI LES TILLEULS`, the name follows what was paid.
-        if let Some((length, _)) =
-            phrase(words, Class::Charge).filter(|_| !begins(words, Class::Fee))
+        if let Some((length, _)) = phrase(words, Class::Charge)
+            && !begins(words, Class::Fee)
             && let Some(next) = words.get(length)
             && matches!(
                 means,
@@ -228,9 +230,10 @@ impl Cut {
         let is_card =
             is_shop || means == Some(Means::Card) || (lead.processor.is_some() && !is_transfer);
         let has_town = is_card || (means.is_none() && !is_exact && first.is_in_capitals());
-        let before_address = &words[..address
-            .filter(|_| is_shop)
-            .map_or(words.len(), |address| address.start)];
+        let before_address = match address {
+            Some(address) if is_shop => &words[..address.start],
+            _ => words,
+        };
         let name = taken(before_address, is_card, has_town);
         let after = &words[name.len()..];
         let is_firm = lead.has_form
@@ -240,7 +243,11 @@ impl Cut {
         // Few people collect by direct debit, so there it takes a title to make a name a person's.
         let may_be_person =
             means != Some(Means::DirectDebit) || (is_exact && first.is(Class::Title));
-        let person = person(&name, is_exact).filter(|_| !is_firm && may_be_person);
+        let person = if !is_firm && may_be_person {
+            person(&name, is_exact)
+        } else {
+            None
+        };
         let text = written(&name);
         let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
         let brand = if is_transfer && person.is_some() {
@@ -295,7 +302,7 @@ impl Cut {
             _ => Sort::Name,
         };
         let is_printed = is_printed(&name, after);
-        let brand = brand.filter(|_| sort == Sort::Name);
+        let brand = if sort == Sort::Name { brand } else { None };
         let has_shape = is_card || is_exact || means == Some(Means::DirectDebit);
         let is_doubtful =
             (sort == Sort::Name && brand.is_none() && !is_firm && lead.processor.is_none())
@@ -427,7 +434,9 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
     trim(&mut name);
     // The town stays in `Café de Paris` and in `Pharmacie Lyon`, which would name any café or
     // chemist without it.
-    if let Some(length) = places::known_at_end(&name).filter(|_| has_town) {
+    if let Some(length) = places::known_at_end(&name)
+        && has_town
+    {
         let kept = &name[..name.len() - length];
         if !kept.last().is_some_and(is_small)
             && (kept.len() > 1 || !(has_trade(kept[0].text) || kept[0].is(Class::Firm)))

@@ -217,10 +217,12 @@ impl Guess {
         let trade = description
             .split_once("  ")
             .filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
-        let guessed = by_evidence(&cut, told, texts.code)
+        let mut guessed = by_evidence(&cut, told, texts.code)
             .or_else(|| by_words(&cut, told, &whole))
-            .or_else(|| trades::of_name(trade?.1))
-            .or(at_terminal.filter(|_| cut.sort == Sort::Name && told == Some(Means::Card)));
+            .or_else(|| trades::of_name(trade?.1));
+        if cut.sort == Sort::Name && told == Some(Means::Card) {
+            guessed = guessed.or(at_terminal);
+        }
         let is_sent = is_transfer || cut.sort == Sort::Person;
         let fallback = if is_sent && !cut.is_firm {
             category::TRANSFERS
@@ -230,13 +232,17 @@ impl Guess {
         let category = trades::of_heading(texts.heading)
             .or(guessed)
             .unwrap_or(fallback);
-        let payee = kind(&cut, told, is_field, texts.has_account)
-            .filter(|_| !cut.name.is_empty() || cut.brand.is_some())
+        let payee_kind = if cut.name.is_empty() && cut.brand.is_none() {
+            None
+        } else {
+            kind(&cut, told, is_field, texts.has_account)
+        };
+        let payee = payee_kind
             .map(|kind| {
-                let name = cut
-                    .brand
-                    .filter(|_| kind == Kind::Company)
-                    .map_or(cut.name, |brand| brand.name.to_owned());
+                let name = match cut.brand {
+                    Some(brand) if kind == Kind::Company => brand.name.to_owned(),
+                    _ => cut.name,
+                };
                 // A stranger may have chosen the name, which goes into links and titles.
                 let name = crate::text::plain(&name);
                 Payee {
@@ -358,14 +364,15 @@ fn by_words(cut: &Cut, told: Option<Means>, whole: &str) -> Option<&'static str>
     // A club's fee is not a bank fee, and cash for a friend is not a withdrawal.
     let for_payee = || purpose().filter(|category| !matches!(*category, "bank" | "cash"));
     match cut.sort {
-        Sort::Name if cut.brand.is_some() => purpose().filter(|_| told != Some(Means::Card)),
+        Sort::Name if cut.brand.is_some() && told == Some(Means::Card) => None,
+        Sort::Name if cut.brand.is_some() => purpose(),
         Sort::Name if cut.is_shop || told == Some(Means::Card) => trades::of_name(&cut.name),
         Sort::Name => trades::of_name(&cut.name)
             .filter(|category| *category != "bank")
             .or_else(for_payee),
         Sort::Person | Sort::Processor => for_payee(),
-        Sort::Charge => purpose()
-            .or_else(|| trades::of_name(&cut.name).filter(|_| told != Some(Means::Transfer))),
+        Sort::Charge if told == Some(Means::Transfer) => purpose(),
+        Sort::Charge => purpose().or_else(|| trades::of_name(&cut.name)),
         Sort::Nothing => purpose(),
         Sort::Cash | Sort::Cheque | Sort::Fee => None,
     }

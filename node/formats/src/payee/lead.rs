@@ -83,7 +83,9 @@ impl Lead {
             return length;
         }
         let processor = phrase(words, Class::Processor).map(|(length, _)| length);
-        if let Some((length, entry)) = phrase(words, SKIPPED).filter(|_| processor.is_none()) {
+        if let Some((length, entry)) = phrase(words, SKIPPED)
+            && processor.is_none()
+        {
             let is_name = self.begins_brand(word) || self.is_word_of_shop(entry, words, length);
             return if is_name { 0 } else { self.note(entry, length) };
         }

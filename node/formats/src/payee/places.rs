@@ -86,7 +86,11 @@ impl Address {
                 return None;
             }
             if !word.is([Class::State, Class::Country]) {
-                return Self::glued(before, word).filter(|_| may_be_american);
+                return if may_be_american {
+                    Self::glued(before, word)
+                } else {
+                    None
+                };
             }
             let is_known = known_at_end(before).is_some();
             // These are also a word, or the end of a name that was cut short.

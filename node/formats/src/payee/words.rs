@@ -125,7 +125,11 @@ static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(|| {
         for (class, list) in lists {
             for phrase in list.split(',').map(str::trim) {
                 let entry = table.entry(phrase.to_owned()).or_default();
-                entry.country = country.filter(|_| entry.classes == 0 || entry.country == country);
+                entry.country = if entry.classes == 0 || entry.country == country {
+                    country
+                } else {
+                    None
+                };
                 entry.classes |= 1 << *class as u8;
                 if let Some((first, _)) = phrase.split_once(' ') {
                     table.entry(first.to_owned()).or_default().begins_phrase = true;

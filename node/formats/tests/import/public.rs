@@ -147,9 +147,12 @@ fn shared_samples_hold_what_an_independent_reader_found() {
             ));
             continue;
         }
-        let (Ok(imported), 0) = (read, left_out) else {
+        let Ok(imported) = read else {
             continue;
         };
+        if left_out > 0 {
+            continue;
+        }
         for pair in found["values"].as_array().into_iter().flatten() {
             let key = pair[0].as_str().unwrap();
             let numbered = key
@@ -160,7 +163,10 @@ fn shared_samples_hold_what_an_independent_reader_found() {
                 .iter()
                 .find(|(theirs, _)| *theirs == what)
                 .map(|(_, field)| *field);
-            let (Some(field), Some(theirs)) = (field, pair[1].as_str()) else {
+            let Some(field) = field else {
+                continue;
+            };
+            let Some(theirs) = pair[1].as_str() else {
                 continue;
             };
             let ours = rows(&imported, field).swap_remove(at);

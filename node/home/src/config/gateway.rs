@@ -91,8 +91,10 @@ mod tests {
             Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1)
                 .write(home)
                 .unwrap();
-            for file in ["a.crt", "a.key"].iter().filter(|_| has_files) {
-                fs::write(home.join(file), "").unwrap();
+            if has_files {
+                for file in ["a.crt", "a.key"] {
+                    fs::write(home.join(file), "").unwrap();
+                }
             }
             GatewaySettings::restore(home, &before.to_text()).unwrap();
             assert_eq!(

@@ -93,7 +93,8 @@ impl Move {
         if let (Some(database), Some(_)) = (&database, &row) {
             confirm_own(database, 0, &settings.node)?;
         }
-        let filled = database.filter(|_| row.is_some_and(|row| row.state != State::Filling));
+        let is_filled = row.is_some_and(|row| row.state != State::Filling);
+        let filled = if is_filled { database } else { None };
         let switch = match (&settings.store.postgres, &filled) {
             (Some(_), _) => None,
             (None, Some(_)) => return Err(NodeRefusal::MovedFromCopy {}.into()),

@@ -58,9 +58,15 @@ impl<'a> Reader<'a> {
             self.values_left = self.values_left.checked_sub(1)?;
             values.push(match self.rest.first() {
                 None => return (depth == 0).then_some(values),
-                Some(b')') => return self.take(1).filter(|_| depth > 0).map(|_| values),
+                Some(b')') => {
+                    self.take(1)?;
+                    return (depth > 0).then_some(values);
+                }
                 Some(b'(') => {
-                    self.take(1).filter(|_| depth < DEPTH_MAX)?;
+                    self.take(1)?;
+                    if depth >= DEPTH_MAX {
+                        return None;
+                    }
                     Value::List(self.list(depth + 1)?)
                 }
                 Some(b'"') => Value::Text(self.quoted()?.into()),

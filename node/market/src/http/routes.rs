@@ -384,7 +384,10 @@ fn owned(headers: &HeaderMap) -> Option<BoxName> {
         .to_str()
         .ok()?
         .split_once(' ')?;
-    name_of(secret).filter(|_| scheme.eq_ignore_ascii_case("bearer"))
+    if !scheme.eq_ignore_ascii_case("bearer") {
+        return None;
+    }
+    name_of(secret)
 }
 
 fn name_of(secret: &str) -> Option<BoxName> {

@@ -291,7 +291,7 @@ impl Ledger {
                     break;
                 };
             room.bytes = room.bytes.saturating_sub(body.len());
-            room.items = room.items - 1;
+            room.items -= 1;
             items.push(item(id, &body));
         }
         let next = self.cursor(&[stored_seq, frame_seq]);

@@ -42,7 +42,10 @@ const WINDOW: (f32, f32) = (312.0, HEIGHT - 148.0);
 fn glyph(letter: char) -> Option<GlyphId> {
     let is_right_to_left =
         matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}');
-    FACE.glyph_index(letter).filter(|_| !is_right_to_left)
+    if is_right_to_left {
+        return None;
+    }
+    FACE.glyph_index(letter)
 }
 
 /// The characters of a text that can't be printed.
@@ -166,7 +169,7 @@ impl Sheets {
             page.next_line(x, self.y).show(Str(&codes)).end_text();
             rest = after;
             x = left + indent;
-            self.y = self.y - LINE;
+            self.y -= LINE;
         }
     }
 }

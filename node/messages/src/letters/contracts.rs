@@ -94,11 +94,10 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
         return Some(Period::Months(1).after(arrival.plus(1)));
     }
     Some(match rule.ends? {
-        Ending::After(period) => rule
-            .shorter
-            .filter(|_| !notice.reason.is_empty())
-            .unwrap_or(period)
-            .after(arrival),
+        Ending::After(period) => match rule.shorter {
+            Some(shorter) if !notice.reason.is_empty() => shorter.after(arrival),
+            _ => period.after(arrival),
+        },
         Ending::MonthAfterNext => {
             let months = if arrival.date().day() <= IN_TIME_FOR_THE_MONTH {
                 2

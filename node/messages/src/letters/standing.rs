@@ -32,7 +32,10 @@ pub fn clock(proceeding: &Proceeding) -> &'static Clock {
 
 /// The only valid ways to send the letter at this index, if it must be on paper.
 pub fn paper_ways(proceeding: &Proceeding, place: usize) -> Option<&'static [Medium]> {
-    contracts::paper_ways(proceeding.notice.as_ref().filter(|_| place == 0)?)
+    if place != 0 {
+        return None;
+    }
+    contracts::paper_ways(proceeding.notice.as_ref()?)
 }
 
 /// The last day of the cancelled contract. For a draft it is counted as if the letter arrived
@@ -95,10 +98,10 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
     let holidays = law::holidays(proceeding.law);
     let end = |period: Period| period.end(holidays, start, paused_days);
     let is_extended = proceeding.last(StepKind::Extended).is_some();
-    let due = end(clock
-        .extended
-        .filter(|_| is_extended)
-        .unwrap_or(clock.answer));
+    let due = match clock.extended {
+        Some(extended) if is_extended => end(extended),
+        _ => end(clock.answer),
+    };
     let answered = proceeding
         .steps
         .iter()
@@ -179,10 +182,11 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
         due,
         by_law: !clock.courtesy && Some(start) >= clock.binds_from,
         confirm_by: clock.confirm.map(end),
-        extendable_to: clock
-            .extended
-            .filter(|_| !is_extended && answered.is_none())
-            .map(end),
+        extendable_to: if is_extended || answered.is_some() {
+            None
+        } else {
+            clock.extended.map(end)
+        },
         state: state.into(),
         next: next.into(),
         next_to: next_to.clone(),
@@ -194,17 +198,15 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
 /// Whether this is a valid way for the newest letter. A notice that must be on paper needs its way
 /// to be named.
 fn goes_by(proceeding: &Proceeding, by: Option<Medium>) -> bool {
-    match (
-        proceeding
-            .notice
-            .as_ref()
-            .filter(|_| proceeding.newest() == 0),
-        by,
-    ) {
-        (Some(notice), Some(by)) => contracts::allows(notice, by),
-        (Some(notice), None) => contracts::paper_ways(notice).is_none(),
-        (None, _) => !by.is_some_and(Medium::needs_no_letter),
+    if let Some(notice) = &proceeding.notice
+        && proceeding.newest() == 0
+    {
+        return match by {
+            Some(by) => contracts::allows(notice, by),
+            None => contracts::paper_ways(notice).is_none(),
+        };
     }
+    !by.is_some_and(Medium::needs_no_letter)
 }
 
 /// Checks that a step can come next.

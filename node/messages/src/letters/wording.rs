@@ -96,6 +96,14 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     if standing.state == RequestState::Paused && view.proceeding.law == Law::Uk {
         return vec![say(view, lang, "letter-pause-restarts", standing.today)];
     }
+    if standing.next != NextStep::Remind {
+        return Vec::new();
+    }
+    let extendable_to = if view.is_time() {
+        None
+    } else {
+        standing.extendable_to
+    };
     let counted = format!("letter-counted-{}", standing.counted_from);
     let notes = [
         (counted.as_str(), Some(standing.start)),
@@ -103,15 +111,10 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
             "letter-confirm-by",
             standing.confirm_by.filter(|day| *day >= standing.today),
         ),
-        (
-            "letter-extendable",
-            standing.extendable_to.filter(|_| !view.is_time()),
-        ),
+        ("letter-extendable", extendable_to),
     ];
-    let notes = notes
-        .into_iter()
-        .filter(|_| standing.next == NextStep::Remind);
     notes
+        .into_iter()
         .filter_map(|(id, day)| Some(say(view, lang, id, day?)))
         .collect()
 }
@@ -212,12 +215,16 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
         StepKind::Complaint => law::text(proceeding.law, lang, &tables, "complaint_warning"),
         _ => None,
     };
-    ids.into_iter()
+    let mut notes: Vec<String> = ids
+        .into_iter()
         .flatten()
         .map(|id| say(view, lang, id, step.on))
         .chain(legal)
-        .chain(ending(view, lang).filter(|_| step.what == StepKind::Request))
-        .collect()
+        .collect();
+    if step.what == StepKind::Request {
+        notes.extend(ending(view, lang));
+    }
+    notes
 }
 
 /// Why a letter that Allod tried to send still waits.

@@ -47,8 +47,11 @@ impl SwarmLoop {
                 endpoint,
                 ..
             } => {
-                let origin = addresses::origin(endpoint.get_remote_address())
-                    .filter(|_| endpoint.is_listener());
+                let origin = if endpoint.is_listener() {
+                    addresses::origin(endpoint.get_remote_address())
+                } else {
+                    None
+                };
                 self.on_established(peer_id, connection_id, origin);
                 if endpoint.is_listener()
                     && let Some(state) = self.links.of_peer(&peer_id)

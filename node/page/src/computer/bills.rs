@@ -121,10 +121,10 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
             .shown("date")
             .or_else(|| Some(locale.day(one.received.as_ref()?)));
         let company = company_link(&one);
-        let from = one.sent_from().or(one
-            .company
-            .as_ref()
-            .filter(|_| !one.is_bill_or_credit() && company.is_none()));
+        let from = match one.sent_from() {
+            None if !one.is_bill_or_credit() && company.is_none() => one.company.as_ref(),
+            sender => sender,
+        };
         let facts = [day.as_ref(), one.reference.as_ref(), from]
             .into_iter()
             .flatten()
@@ -199,7 +199,8 @@ fn screen(
         (back("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
-            @if let Some(left) = one.shown("left").filter(|_| one.has_other_rest()) {
+            @let left = if one.has_other_rest() { one.shown("left") } else { None };
+            @if let Some(left) = left {
                 @let amount = one.shown("amount").unwrap_or_default();
                 p.lead { (msg!("documents-left-of", left = bold(bdi(&left)), amount = amount)) }
             } @else if let Some(amount) = one.shown("amount") {

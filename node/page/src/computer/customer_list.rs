@@ -37,8 +37,11 @@ fn standing(link: &RecordLinkJson) -> Markup {
 
 /// The button that links a record to the customer whose number it carries.
 fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson) -> Markup {
+    if link.state != RecordLinkState::Offered {
+        return Markup::default();
+    }
     html! {
-        @if let Some(person) = link.person.as_ref().filter(|_| link.state == RecordLinkState::Offered) {
+        @if let Some(person) = &link.person {
             form method="post" action=(context.to(LINK)) {
                 (hidden_field("record", record)) (hidden_field("customer", person))
                 (second_button(with_unseen("customer-list-link", bdi(title))))

@@ -198,8 +198,13 @@ fn row(one: &ListedCustomerJson) -> Markup {
 fn named(one: &ListedCustomerJson) -> Markup {
     let who = &one.who;
     let recorded = recorded_name(one);
+    let contact = if one.state.is_none() {
+        one.contact.as_ref()
+    } else {
+        None
+    };
     html! {
-        @if let Some(contact) = one.contact.as_ref().filter(|_| one.state.is_none()) {
+        @if let Some(contact) = contact {
             @let path = Url::new("/customer-list/row").part(things::parts(&contact.record).1);
             b { (name_link(on_shard(one.shard, path.as_str()), &things::shortened(&who.name))) }
         } @else if let Some(recorded) = recorded {

@@ -141,12 +141,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
     let is_old = time(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
     let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why).lasting();
-    Ok(Vec::from_iter(
-        problem(&backups)
-            .filter(|_| is_old)
-            .or_else(|| restored(&backups))
-            .map(item),
-    ))
+    let lasting = if is_old { problem(&backups) } else { None };
+    let why = lasting.or_else(|| restored(&backups));
+    Ok(Vec::from_iter(why.map(item)))
 }
 
 fn is_older(at: Timestamp, days: u32) -> bool {

@@ -218,9 +218,13 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
                 @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
                     @let known = one.known_as.as_deref();
                     @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string());
+                    @let href = match known {
+                        Some(known) if name.is_empty() => company_path(known),
+                        _ => pick.as_str().to_owned(),
+                    };
                     li {
                         div.row {
-                            a href=(known.filter(|_| name.is_empty()).map_or(pick.as_str().into(), company_path)) {
+                            a href=(href) {
                                 bdi { (hits(&one.company, words)) }
                             }
                             p.end.until {

@@ -317,13 +317,8 @@ async fn send(
         matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request));
     let (understood, read) = match answer {
-        Ok(answer) => (
-            answer
-                .table
-                .clone()
-                .filter(|_| bytes.len() <= CORRECTED_MAX_BYTES),
-            Ok(answer),
-        ),
+        Ok(answer) if bytes.len() <= CORRECTED_MAX_BYTES => (answer.table.clone(), Ok(answer)),
+        Ok(answer) => (None, Ok(answer)),
         Err(ClientError::Answered(error)) if is_refusal(&error) => (
             error
                 .table
@@ -660,10 +655,11 @@ fn count_line(
     if count > 4 && !names.is_empty() {
         names.push(say(msg!("page-others", count = count - names.len() as u64)));
     }
-    let first = answer
-        .brought
-        .first()
-        .filter(|_| state == Some(BroughtState::New));
+    let first = if state == Some(BroughtState::New) {
+        answer.brought.first()
+    } else {
+        None
+    };
     html! {
         @if count > 0 {
             li {

@@ -204,11 +204,11 @@ fn is_back(sent: &FormData) -> bool {
 /// it.
 fn fields(view: &MoveJson, sent: &FormData) -> Markup {
     let mut planned = view.pending.clone();
-    planned.extend(
-        view.day
-            .filter(|_| view.stage.is_pending())
-            .map(|day| ("on".to_owned(), day.into())),
-    );
+    if view.stage.is_pending()
+        && let Some(day) = view.day
+    {
+        planned.insert("on".to_owned(), day.into());
+    }
     if let Some(country) = view.current.get("country") {
         planned
             .entry("country".to_owned())

@@ -69,7 +69,11 @@ async fn payments(context: PageContext) -> PageResult {
         .iter()
         .map(|total| total.count + total.refunds)
         .sum::<u64>();
-    let category = query.some("category").filter(|_| refusal.is_none());
+    let category = if refusal.is_none() {
+        query.some("category")
+    } else {
+        None
+    };
     let flow = category.map_or(Flow::Spending, Flow::of);
     let payees = &found.payees;
     let explanation = match flow {

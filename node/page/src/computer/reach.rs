@@ -45,13 +45,11 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
 }
 
 fn known(status: &StatusJson) -> Markup {
-    match status
-        .outside
-        .as_ref()
-        .filter(|_| status.reach != NodeReach::None)
-    {
-        Some(outside) => say(msg!(outside.message(), at = outside.reached)),
-        None => say("page-markets-needed"),
+    match &status.outside {
+        Some(outside) if status.reach != NodeReach::None => {
+            say(msg!(outside.message(), at = outside.reached))
+        }
+        _ => say("page-markets-needed"),
     }
 }
 
@@ -108,7 +106,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
             }
         }
         form.part method="post" action=(context.to(here)) data-still {
-            @let address = address.as_deref().filter(|_| !is_by_router);
+            @let address = if is_by_router { None } else { address.as_deref() };
             (subheading("reach-address"))
             (paragraph(msg!("reach-address-how", port = &port)))
             (Field::text("address", "reach-address-label", typed.one_or("address", address.unwrap_or_default())))

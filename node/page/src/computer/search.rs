@@ -101,10 +101,10 @@ pub fn hits(value: &str, words: &str) -> Markup {
         .unwrap_or_default()
         .to_lowercase();
     // The offsets only fit the original if lowercasing kept its length.
-    match lower
-        .find(&first)
-        .filter(|_| lower.len() == shown.len() && !first.is_empty())
-    {
+    if lower.len() != shown.len() || first.is_empty() {
+        return html! { (shown) };
+    }
+    match lower.find(&first) {
         Some(start)
             if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) =>
         {

@@ -85,12 +85,10 @@ impl Lent {
     /// company.
     #[must_use]
     pub fn filled_in_for(&self, path: &str) -> Option<&str> {
-        let mut companies = self
-            .overview
-            .as_ref()
-            .filter(|_| is_only_for(path))?
-            .companies
-            .iter();
+        if !is_only_for(path) {
+            return None;
+        }
+        let mut companies = self.overview.as_ref()?.companies.iter();
         companies
             .find(|(_, company)| company.id == parts(path).1)
             .map(|(name, _)| name.as_str())

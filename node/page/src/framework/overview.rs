@@ -76,7 +76,12 @@ impl PageContext {
         let after = cached.as_ref().map(|known| known.revision);
         let changes = self.call(ListChanges::new().after(after)).await?;
         let changed = texts(changes.peers.as_deref().unwrap_or_default());
-        let updated = match cached.as_ref().filter(|_| changes.peers.is_some()) {
+        let updatable = if changes.peers.is_some() {
+            cached.as_ref()
+        } else {
+            None
+        };
+        let updated = match updatable {
             Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
                 return Ok(Arc::clone(known));
             }

@@ -125,8 +125,8 @@ fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
     on(
         method,
         move |context: PageContext, path: RawPathParams, sent: FormData| {
-            if let Some(other) =
-                instead_for_a_company(context.here.path()).filter(|_| context.is_company())
+            if let Some(other) = instead_for_a_company(context.here.path())
+                && context.is_company()
             {
                 return futures::future::ready(go(other)).boxed();
             }

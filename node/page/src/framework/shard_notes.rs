@@ -30,9 +30,12 @@ impl PageContext {
 
     /// Sends a request whose address holds an id on to the shard that has it.
     pub(super) async fn settled(self, address: &Uri) -> Result<Self, Response> {
-        let Some(id) = id_in(address.path()).filter(|_| self.shard.is_none()) else {
+        let Some(id) = id_in(address.path()) else {
             return Ok(self);
         };
+        if self.shard.is_some() {
+            return Ok(self);
+        }
         let Some(shard) = self
             .shard_of(id)
             .await

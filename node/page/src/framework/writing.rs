@@ -84,7 +84,10 @@ pub fn dates_read(fields: &[(String, &str)]) -> Markup {
     let read = fields.iter().filter_map(|(path, text)| {
         let is_open = things::type_at(path) == Some(Type::Date)
             && typed::written(Type::Date, text, lang()).is_none();
-        let day = typed::day_first(text).filter(|_| is_open)?.parse().ok()?;
+        if !is_open {
+            return None;
+        }
+        let day = typed::day_first(text)?.parse().ok()?;
         Some((
             path,
             msg!(

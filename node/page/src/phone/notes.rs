@@ -41,10 +41,10 @@ fn is_same_domain(host: &str, other: &str) -> bool {
             .trim_end_matches('.')
             .to_lowercase();
         let is_name = host.parse::<std::net::IpAddr>().is_err();
-        registered_domain(&host)
-            .filter(|_| is_name)
-            .unwrap_or(&host)
-            .to_owned()
+        match registered_domain(&host) {
+            Some(domain) if is_name => domain.to_owned(),
+            _ => host,
+        }
     };
     other.is_some_and(|other| domain(&other) == domain(host))
 }

@@ -340,15 +340,12 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         .filter(|one| ticked.contains(&column_of(one).as_str()))
         .map(|one| &one.path)
         .collect_vec();
-    let Some(until) = locale()
-        .end_of_day(sent.one("day"))
-        .filter(|_| !paths.is_empty())
-    else {
-        context.said = Some(say(if paths.is_empty() {
-            "page-answer-tick-one"
-        } else {
-            "page-ask-no-day"
-        }));
+    if paths.is_empty() {
+        context.said = Some(say("page-answer-tick-one"));
+        return choose_loan(context, id).await;
+    }
+    let Some(until) = locale().end_of_day(sent.one("day")) else {
+        context.said = Some(say("page-ask-no-day"));
         return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {

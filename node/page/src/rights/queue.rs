@@ -266,9 +266,10 @@ fn form(
     };
     let can_extend = request.state == RequestState::Waiting
         && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
-    let outcomes = ["done", "partly", "refuse"]
-        .into_iter()
-        .chain(can_extend.then_some("extend"));
+    let mut outcomes = vec!["done", "partly", "refuse"];
+    if can_extend {
+        outcomes.push("extend");
+    }
     let kinds = preview
         .touches
         .iter()

@@ -229,9 +229,13 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let count = values.len();
     let here = company_path(&name);
     let heard = locale().when(&peer.last_seen);
-    let state = standing(&peer).filter(|_| {
-        peer.state != PeerState::Paired || peer.untold.is_none() && peer.unrecognised.is_none()
-    });
+    let has_other_note =
+        peer.state == PeerState::Paired && (peer.untold.is_some() || peer.unrecognised.is_some());
+    let state = if has_other_note {
+        None
+    } else {
+        standing(&peer)
+    };
     context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
@@ -341,11 +345,12 @@ fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
         .iter()
         .filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard));
     let taken = heard.flat_map(|grant| {
-        grant
-            .selectors
-            .iter()
-            .filter(|_| !is_running(grant))
-            .chain(&grant.taken_back)
+        let ended: &[_] = if is_running(grant) {
+            &[]
+        } else {
+            &grant.selectors
+        };
+        ended.iter().chain(&grant.taken_back)
     });
     let taken = taken.unique().collect_vec();
     (!taken.is_empty()).then(|| {
@@ -393,9 +398,9 @@ fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thin
     }
     let of_group = |(lent_at, fields): (Option<_>, _)| {
         let label = lent_at.map(|_| say_text("page-address-as-lent"));
-        let named = move |thing: Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
-            Some(label) => Thing { label, ..thing },
-            None => thing,
+        let named = move |thing: Thing| match label.clone() {
+            Some(label) if thing.selectors.len() > 1 => Thing { label, ..thing },
+            _ => thing,
         };
         gather(&locale(), fields).into_iter().map(named)
     };

@@ -418,15 +418,13 @@ fn editable(field: &FieldJson) -> String {
     {
         return things::value(&locale, field);
     }
-    let moment = time(&field.value).filter(|_| field.r#type == Type::Instant);
-    let typed = moment.and_then(|at| {
-        Some(format!(
-            "{}, {}",
-            long_date(locale.local_date(at)?, lang()),
-            locale.clock(at)
-        ))
-    });
-    typed.unwrap_or_else(|| stored(field))
+    if field.r#type == Type::Instant
+        && let Some(at) = time(&field.value)
+        && let Some(day) = locale.local_date(at)
+    {
+        return format!("{}, {}", long_date(day, lang()), locale.clock(at));
+    }
+    stored(field)
 }
 
 /// A value as it is stored, and not as the reader would write it.

@@ -16,7 +16,11 @@ pub struct Holders {
 /// Counts the companies in `list` that hold one of the person's fields.
 pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
     let mut count = Holders::default();
-    let changed = time(&field.at).filter(|_| field.version > 1);
+    let changed = if field.version > 1 {
+        time(&field.at)
+    } else {
+        None
+    };
     for one in list {
         let Some(hold) = one
             .holds

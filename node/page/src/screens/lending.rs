@@ -143,8 +143,10 @@ async fn form(
                 }
                 (until(name, sent))
                 (terms::going_with(&under, name, &[]))
-                @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == TermsState::Countered) {
-                    (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
+                @if under.state == TermsState::Countered {
+                    @if let Some(proposal) = &under.proposal {
+                        (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
+                    }
                 }
                 (context.section(Section::Lending(peer)).await?)
                 (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
@@ -205,7 +207,11 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let selectors = sent.words("lend");
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.one_or("day", sent.one("until"));
-    let until = locale().end_of_day(day).filter(|_| day != "never");
+    let until = if day == "never" {
+        None
+    } else {
+        locale().end_of_day(day)
+    };
     let why = if selectors.is_empty() {
         failed("page-lend-nothing-ticked")
     } else if until.is_none() && day != "never" {

@@ -398,7 +398,8 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     };
     let action = context.to(Url::new("/open").with("then", &context.query.then()));
     let by_words = !words.is_empty();
-    let wrong_pass = wrong.filter(|_| !by_words);
+    let wrong_pass = if by_words { None } else { wrong };
+    let wrong_words = if by_words { wrong } else { None };
     let is_protected = context.page.host().is_protected();
     let content = html! {
         (heading(title, lead))
@@ -417,7 +418,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
             details open[by_words] {
                 (summary_line("page-forgotten"))
                 form.opened method="post" action=(action) {
-                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (say(wrong)) } }
+                    @if let Some(wrong) = wrong_words { p.late #said { (say(wrong)) } }
                     (words_field(words, by_words))
                     @if !context.is_phone() { (Field::new_passphrase("page-passphrase-new", false)) }
                     (second_submit("page-open"))

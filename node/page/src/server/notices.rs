@@ -276,11 +276,14 @@ impl Told {
                 .position(|old| *old == sum)
                 .map(|place| weekly.remove(place));
             let is_chosen = old.is_none() && take(&mut is_week_over);
-            self.weekly.extend(old.or(is_chosen.then_some(sum)));
+            if old.is_some() || is_chosen {
+                self.weekly.push(sum);
+            }
             is_chosen
         });
-        self.weekly
-            .extend(weekly.into_iter().filter(|_| !is_complete));
+        if !is_complete {
+            self.weekly.extend(weekly);
+        }
         items
     }
 }

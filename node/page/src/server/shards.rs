@@ -30,17 +30,14 @@ async fn unprefixed(State(page): State<Page>, mut request: Request, next: Next) 
     let named = request.uri().path_and_query().and_then(|address| {
         let rest = address.as_str().strip_prefix(PREFIX)?;
         let (shard, address) = rest.split_at(rest.find('/')?);
-        Some((
-            shard.parse::<u8>().ok()?,
-            address
-                .parse::<Uri>()
-                .ok()
-                .filter(|_| is_of_a_shard(address))?,
-        ))
+        let shard = shard.parse::<u8>().ok()?;
+        let uri = address.parse::<Uri>().ok()?;
+        is_of_a_shard(address).then_some((shard, uri))
     });
     let numbers = || page.server().shards.get()?.numbers();
-    let Some((shard, address)) = named.filter(|_| numbers().is_some()) else {
-        return next.run(request).await;
+    let (shard, address) = match named {
+        Some(named) if numbers().is_some() => named,
+        _ => return next.run(request).await,
     };
     *request.uri_mut() = address;
     request.extensions_mut().insert(OnShard(shard));

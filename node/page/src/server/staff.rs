@@ -254,15 +254,15 @@ impl Door {
                 Some(login) => login.login == employee.login,
                 None => !is_of_proxy,
             });
-        let Some((employee, _)) = session.filter(|_| path != SIGN_IN) else {
-            return match named
-                .filter(|_| is_safe)
-                .and_then(|login| sessions.begin(login, true))
-            {
-                Some(cookie) => welcome(cookie),
-                None if is_safe => form(StatusCode::FORBIDDEN, &request.uri().to_string(), None),
-                None => form(StatusCode::FORBIDDEN, "/", None),
-            };
+        let employee = match session {
+            Some((employee, _)) if path != SIGN_IN => employee,
+            _ if !is_safe => return form(StatusCode::FORBIDDEN, "/", None),
+            _ => {
+                return match named.and_then(|login| sessions.begin(login, true)) {
+                    Some(cookie) => welcome(cookie),
+                    None => form(StatusCode::FORBIDDEN, &request.uri().to_string(), None),
+                };
+            }
         };
         report(request.extensions(), Stage::Admitted);
         if let Err(error) = confirm(&self.page, &employee).await {

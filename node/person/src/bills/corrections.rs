@@ -98,20 +98,22 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
             by.strip_prefix("transaction/").unwrap_or(&by)
         )
     });
-    let one = named.or_else(|| {
-        bill.json
-            .paid_by
-            .clone()
-            .filter(|_| bill.json.is_guessed("paid_by"))
-    });
-    let all = bill
-        .json
-        .payments
-        .iter()
-        .map(|payment| payment.record.clone())
-        .filter(|_| one.is_none());
+    let one = match named {
+        None if bill.json.is_guessed("paid_by") => bill.json.paid_by.clone(),
+        named => named,
+    };
+    let payments = match &one {
+        Some(one) => vec![one.clone()],
+        None => Vec::from_iter(
+            bill.json
+                .payments
+                .iter()
+                .map(|payment| payment.record.clone()),
+        ),
+    };
     let denied = Vec::from_iter(
-        all.chain(one.clone())
+        payments
+            .into_iter()
             .map(|payment| (bill.document.id.clone(), payment)),
     );
     api.change_row(move |confirmations: &mut Confirmations| {

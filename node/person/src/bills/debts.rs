@@ -110,8 +110,9 @@ impl Debt {
         {
             bill.due = paper.due;
             bill.guessed.retain(|field| field != "due");
-            bill.guessed
-                .extend(paper.is_guessed("due").then(|| "due".to_owned()));
+            if paper.is_guessed("due") {
+                bill.guessed.push("due".to_owned());
+            }
         }
         let since = papers.iter().find_map(Document::day);
         let is_joined = papers.iter().any(by_word);
@@ -137,9 +138,12 @@ impl Debt {
 
     /// The amounts with which one payment may have settled it, now or before a later paper.
     pub fn amounts(&self) -> Vec<Decimal> {
-        let Some(owed) = self.owed.filter(|_| self.bill.category == BILL) else {
+        let Some(owed) = self.owed else {
             return Vec::new();
         };
+        if self.bill.category != BILL {
+            return Vec::new();
+        }
         let discounted = self
             .bill
             .discounts
@@ -177,7 +181,7 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
             _ => 3,
         };
         // The first reminder has no fee yet.
-        let day = paper.day().filter(|_| sort > 1);
+        let day = if sort > 1 { paper.day() } else { None };
         (
             sort,
             !by_word(paper) || sort == 4,
@@ -195,14 +199,13 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
     // replaces.
     let counts = |credit: &&Document| {
         let is_for_it = compact(&credit.refers_to) == compact(&bill.reference);
-        credit.category == CREDIT_NOTE
+        bill.category == BILL
+            && credit.category == CREDIT_NOTE
             && (bill.subtype != Some(Subtype::Correction) || is_for_it || credit.day() > bill.day())
     };
     let credits = papers
         .iter()
         .filter(counts)
-        .filter(|_| bill.category == BILL);
-    let credits = credits
         .unique_by(|credit| (credit.amount, credit.day()))
         .filter_map(|credit| credit.amount);
     (
@@ -236,14 +239,16 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
         let key = |number: &str| {
             Some((issuer.clone(), compact(number))).filter(|(_, number)| !number.is_empty())
         };
-        let of_mail = Some((format!("{:?}", paper.origin), paper.mail.clone()))
-            .filter(|_| !paper.mail.is_empty());
+        let of_mail = if paper.mail.is_empty() {
+            None
+        } else {
+            Some((format!("{:?}", paper.origin), paper.mail.clone()))
+        };
         let keys = [key(&paper.refers_to), of_mail, key(&paper.reference)];
         let others = keys.iter().flatten().filter_map(|key| earlier.get(key));
         let mut others = others.flat_map(|all| all.iter().rev().take(COMPARED_MAX));
-        if let Some(other) = others
-            .find(|other| belongs(paper, &documents[**other]))
-            .filter(|_| !joins.0.contains_key(&paper.id))
+        if let Some(other) = others.find(|other| belongs(paper, &documents[**other]))
+            && !joins.0.contains_key(&paper.id)
         {
             first[at] = first[*other];
         }

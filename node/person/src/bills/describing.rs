@@ -42,9 +42,11 @@ pub fn debt(
     let bill = &debt.bill;
     let left = account.left(debt);
     let confirmed = around.confirmations.knows(&bill.issuer());
-    let due = bill
-        .due
-        .filter(|_| bill.origin != Origin::Unconfirmed || bill.is_due_typed || confirmed);
+    let due = if bill.origin != Origin::Unconfirmed || bill.is_due_typed || confirmed {
+        bill.due
+    } else {
+        None
+    };
     let state = state(debt, account, due, warnings, around);
     let last = account
         .payments
@@ -65,9 +67,9 @@ pub fn debt(
     };
     let is_left_guessed =
         has_guessed_credit || guessed.iter().any(|name| name == stated_by) || !debt.fee().is_zero();
-    guessed.extend(
-        (is_left_guessed && left.is_some_and(|left| !left.is_zero())).then(|| "left".to_owned()),
-    );
+    if is_left_guessed && left.is_some_and(|left| !left.is_zero()) {
+        guessed.push("left".to_owned());
+    }
     guessed.extend(account.guess.map(|_| "paid_by".to_owned()));
     let discounts = bill
         .discounts
@@ -90,7 +92,11 @@ pub fn debt(
     DocumentJson {
         due: due.map(|due| due.to_string()),
         due_withheld: due != bill.due,
-        left: left.filter(|_| state != BillState::None).map(with_cents),
+        left: if state == BillState::None {
+            None
+        } else {
+            left.map(with_cents)
+        },
         discount: discount.map(|((until, off), left)| DiscountJson {
             until: until.to_string(),
             amount: with_cents(left - off),
@@ -101,12 +107,11 @@ pub fn debt(
         paid_by: shown.map(|by| by.debit.record.clone()),
         payment: shown.map(payment),
         payments: account.payments.iter().map(|(by, _)| payment(by)).collect(),
-        papers: debt
-            .papers
-            .iter()
-            .filter(|_| debt.papers.len() > 1)
-            .map(paper)
-            .collect(),
+        papers: if debt.papers.len() > 1 {
+            debt.papers.iter().map(paper).collect()
+        } else {
+            Vec::new()
+        },
         reminded: reminded.map(|day| day.to_string()),
         marked_paid: debt.marked.is_some(),
         confirmed,
@@ -166,7 +171,11 @@ pub fn alone(paper: &Document) -> DocumentJson {
         category: paper.category.clone(),
         subtype: paper.subtype,
         company: non_empty(&paper.company),
-        company_id: non_empty(&paper.company_id).filter(|_| paper.is_company_listed),
+        company_id: if paper.is_company_listed {
+            non_empty(&paper.company_id)
+        } else {
+            None
+        },
         author: non_empty(&paper.author),
         sender_host: non_empty(&paper.host),
         sender: paper.sender().map(str::to_owned),

@@ -215,17 +215,19 @@ fn name_company(document: &mut Document, register: &Register) {
     } else {
         &document.company
     };
-    let sender = document
-        .sender()
-        .filter(|_| !document.is_company_typed)
-        .and_then(|sender| register.sender(sender));
+    let sender = match document.sender() {
+        Some(sender) if !document.is_company_typed => register.sender(sender),
+        _ => None,
+    };
     let has_name = !key(name).is_empty();
     // The key leaves no sign in a name, so a stranger's name is never taken for an id.
     let named = || {
+        if !has_name {
+            return None;
+        }
         register
             .payee(&key(name))
             .or_else(|| register.payee(&short_key(name)))
-            .filter(|_| has_name)
     };
     if let Some(entry) = sender.or_else(named) {
         document.company = entry.name.clone();

@@ -85,10 +85,10 @@ pub fn own_accounts(books: &Books, index: &Index) -> HashSet<String> {
 
 pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -> PaymentHistory {
     let company = |name: &str| {
-        register
-            .payee(&key(name))
-            .filter(|_| !name.is_empty())
-            .map(|entry| entry.id())
+        if name.is_empty() {
+            return None;
+        }
+        register.payee(&key(name)).map(|entry| entry.id())
     };
     let mut paid = PaymentHistory::default();
     for (name, accounts) in &books.derived(|books| Payees::of(books, index)).0 {

@@ -278,10 +278,9 @@ pub fn match_payments<'d>(
                 distance,
                 received,
             );
-            claims.extend(
-                (!is_found || !is_denied(debt, by.debit))
-                    .then_some(((rank, by.debit.day, place), by)),
-            );
+            if !is_found || !is_denied(debt, by.debit) {
+                claims.push(((rank, by.debit.day, place), by));
+            }
         }
     }
     claims.sort_by_key(|(rank, _)| *rank);
@@ -300,22 +299,19 @@ pub fn match_payments<'d>(
                 .unwrap_or_default();
         let own = Vec::from_iter(debts[place].references().map(|(reference, _)| reference));
         let is_shared = by.debit.quotes.iter().any(|quoted| !own.contains(quoted));
-        if let Some(more) = (rest > Decimal::ZERO)
-            .then(|| accounts[place].take(&debts[place], by, rest, is_shared))
-            .flatten()
+        if rest > Decimal::ZERO
+            && let Some(more) = accounts[place].take(&debts[place], by, rest, is_shared)
         {
             *used.entry(&by.debit.record).or_default() += more;
             takers.insert(&by.debit.record, &debts[place].bill);
-        } else {
-            guesses.extend(
-                (by.evidence == Evidence::Reference && by.is_whole).then_some((
-                    place,
-                    Settlement {
-                        is_guess: true,
-                        ..by
-                    },
-                )),
-            );
+        } else if by.evidence == Evidence::Reference && by.is_whole {
+            guesses.push((
+                place,
+                Settlement {
+                    is_guess: true,
+                    ..by
+                },
+            ));
         }
     }
     for (debt, account) in debts.iter().zip(&mut accounts) {
@@ -467,79 +463,79 @@ impl<'d> Candidates<'d> {
         };
         let mut claims = named.map(by_word).collect_vec();
         let is_new = !self.paid.companies.contains_key(&bill.company_id);
-        for amount in debt
-            .amounts()
-            .into_iter()
-            .filter(|_| claims.is_empty())
-            .collect_vec()
-        {
-            let alike = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
-            let reference = debt
-                .references()
-                .map(|(reference, _)| reference)
-                .find(|it| singles_out(it, alike));
-            let fitting = alike
-                .iter()
-                .filter(|debit| debit.amount_for(bill) == Some(amount));
-            claims
-                .extend(fitting.filter_map(|debit| fit(debt, reference.as_deref(), debit, is_new)));
+        if claims.is_empty() {
+            for amount in debt.amounts() {
+                let alike = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
+                let reference = debt
+                    .references()
+                    .map(|(reference, _)| reference)
+                    .find(|it| singles_out(it, alike));
+                let fitting = alike
+                    .iter()
+                    .filter(|debit| debit.amount_for(bill) == Some(amount));
+                claims.extend(
+                    fitting.filter_map(|debit| fit(debt, reference.as_deref(), debit, is_new)),
+                );
+            }
         }
-        for (reference, is_certain) in debt.references().unique().filter(|_| bill.category == BILL)
-        {
-            let quoting = self
-                .by_quote
-                .get(reference.as_str())
-                .filter(|_| !self.repeated.contains(&(bill.issuer(), reference.clone())));
-            for debit in quoting
-                .into_iter()
-                .flatten()
-                .copied()
-                .filter(|debit| debit.amount > Decimal::ZERO)
-            {
-                let is_to_it = debit.went_to(bill) || debit.is_to_company_of(bill);
-                let is_guess = debit.went_elsewhere(bill)
-                    || debit.amount_for(bill).is_none()
-                    || !is_certain && !debit.is_transfer;
-                let is_near = debt
-                    .since
-                    .is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
-                if is_to_it && !is_guess
-                    || is_near && (is_to_it || reference.len() >= REFERENCE_MIN)
+        if bill.category == BILL {
+            for (reference, is_certain) in debt.references().unique() {
+                let Some(quoting) = self.by_quote.get(reference.as_str()) else {
+                    continue;
+                };
+                if self.repeated.contains(&(bill.issuer(), reference.clone())) {
+                    continue;
+                }
+                for debit in quoting
+                    .iter()
+                    .copied()
+                    .filter(|debit| debit.amount > Decimal::ZERO)
                 {
-                    claims.push((
-                        Settlement {
-                            debit,
-                            evidence: Evidence::Reference,
-                            is_guess,
-                            is_whole: false,
-                        },
-                        0,
-                    ));
+                    let is_to_it = debit.went_to(bill) || debit.is_to_company_of(bill);
+                    let is_guess = debit.went_elsewhere(bill)
+                        || debit.amount_for(bill).is_none()
+                        || !is_certain && !debit.is_transfer;
+                    let is_near = debt
+                        .since
+                        .is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
+                    if is_to_it && !is_guess
+                        || is_near && (is_to_it || reference.len() >= REFERENCE_MIN)
+                    {
+                        claims.push((
+                            Settlement {
+                                debit,
+                                evidence: Evidence::Reference,
+                                is_guess,
+                                is_whole: false,
+                            },
+                            0,
+                        ));
+                    }
                 }
             }
         }
         // Without the amount before the bank converted it, a payment in another currency can only
         // be offered.
-        let of_company = self
-            .by_company
-            .get(bill.company_id.as_str())
-            .filter(|_| !bill.company_id.is_empty() && bill.owed().is_some());
-        let converted = of_company
-            .into_iter()
-            .flatten()
-            .filter(|debit| debit.amount > Decimal::ZERO && debit.amount_for(bill).is_none());
-        let converted = converted
-            .filter_map(|debit| fit(debt, None, debit, false))
-            .filter(|(_, distance)| *distance <= NEAR_DAYS);
-        claims.extend(converted.map(|(by, distance)| {
-            (
-                Settlement {
-                    is_guess: true,
-                    ..by
-                },
-                distance,
-            )
-        }));
+        if !bill.company_id.is_empty()
+            && bill.owed().is_some()
+            && let Some(of_company) = self.by_company.get(bill.company_id.as_str())
+        {
+            let converted = of_company
+                .iter()
+                .filter(|debit| debit.amount > Decimal::ZERO && debit.amount_for(bill).is_none());
+            let converted = converted
+                .filter_map(|debit| fit(debt, None, debit, false))
+                .filter(|(_, distance)| *distance <= NEAR_DAYS);
+            claims.extend(converted.map(|(by, distance)| {
+                (
+                    Settlement {
+                        is_guess: true,
+                        ..by
+                    },
+                    distance,
+                )
+            }));
+        }
         claims
     }
 

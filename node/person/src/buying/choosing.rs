@@ -73,12 +73,15 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
     let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
     for wish in &wishes {
-        let chosen = wish.deal.iter().map(|deal| FoundOffer {
-            view: deal.offer.clone(),
-            signed: None,
-        });
         let mut offers = fetch_offers(api, wish, Contact::Nobody).await?.offers;
-        offers.extend(chosen.filter(|_| !can_choose(wish)));
+        if let Some(deal) = &wish.deal
+            && !can_choose(wish)
+        {
+            offers.push(FoundOffer {
+                view: deal.offer.clone(),
+                signed: None,
+            });
+        }
         fitting.extend(
             offers
                 .into_iter()
@@ -348,13 +351,13 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<
         }
         .into());
     }
-    match preview.delicate.first().filter(|_| request.only.is_none()) {
-        Some(path) => Err(Refusal::OfferAsksDelicate {
+    match preview.delicate.first() {
+        Some(path) if request.only.is_none() => Err(Refusal::OfferAsksDelicate {
             id: preview.offer.offer.clone(),
             path: path.clone(),
         }
         .into()),
-        None => Ok(()),
+        _ => Ok(()),
     }
 }
 

@@ -78,11 +78,10 @@ pub fn is_open(wish: &WishView) -> bool {
 
 /// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
 pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply<FetchedOffers> {
-    let board = wish
-        .area
-        .as_ref()
-        .filter(|_| is_open(wish))
-        .map(|at| Board::of(BoardKind::Offers, wish.category, at));
+    let board = match &wish.area {
+        Some(at) if is_open(wish) => Some(Board::of(BoardKind::Offers, wish.category, at)),
+        _ => None,
+    };
     let mut markets = Vec::new();
     let mut signed = Vec::new();
     if let Some(board) = board {
@@ -208,7 +207,11 @@ async fn viewed(
         }
         // A stranger can invent purposes, and all unknown ones have the same terms.
         let purpose = &signed.offer.purpose;
-        let name = Some(purpose.as_str().to_owned()).filter(|_| purpose.is_known());
+        let name = if purpose.is_known() {
+            Some(purpose.as_str().to_owned())
+        } else {
+            None
+        };
         if !terms.contains_key(&name) {
             let set = api
                 .find(TermsFor {

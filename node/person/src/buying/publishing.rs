@@ -123,12 +123,9 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
             })
             .await?;
         // The built-in terms describe what Allod does, and mean nothing to a company without it.
-        json.clauses = set
-            .clauses
-            .iter()
-            .filter(|_| peer.is_some() || set.name != BUILT_IN)
-            .map(Into::into)
-            .collect();
+        if peer.is_some() || set.name != BUILT_IN {
+            json.clauses = set.clauses.iter().map(Into::into).collect();
+        }
         json.published_at = wish
             .markets
             .iter()

@@ -62,7 +62,11 @@ impl Ranker {
         let peers = api.output(command::Peers {}).await?;
         let books = books(api).await?;
         let kwh = with_index(api, |index| computed::typed_kwh(index)).await?;
-        let kwh = kwh.filter(|_| books.year().days() < READING_DAYS_ENOUGH);
+        let kwh = if books.year().days() < READING_DAYS_ENOUGH {
+            kwh
+        } else {
+            None
+        };
         Ok(Self {
             books,
             typed: kwh.map(|kwh| (kwh, even_year(api, kwh))),
@@ -97,9 +101,9 @@ impl Ranker {
                 .as_ref()
                 .zip(total.as_ref())
                 .and_then(|(present, total)| present.minus(total));
-            json.saves = saves
-                .filter(|_| !json.current && !json.omits_kwh)
-                .map(Into::into);
+            if !json.current && !json.omits_kwh {
+                json.saves = saves.map(Into::into);
+            }
             (json, total)
         });
         let ranked = judged.sorted_by_cached_key(|(json, total)| {
@@ -115,12 +119,15 @@ impl Ranker {
                 json.offer.clone(),
             )
         });
-        let usage = self.usage().filter(|_| is_metered && self.typed.is_none());
-        let typed_kwh = self
-            .typed
-            .as_ref()
-            .filter(|_| is_metered)
-            .map(|(kwh, _)| u64::from(*kwh));
+        let usage = if is_metered && self.typed.is_none() {
+            self.usage()
+        } else {
+            None
+        };
+        let typed_kwh = match &self.typed {
+            Some((kwh, _)) if is_metered => Some(u64::from(*kwh)),
+            _ => None,
+        };
         Ranking {
             items: ranked.map(|(json, _)| json).collect(),
             currency: currency.cloned(),
@@ -229,11 +236,10 @@ impl Ranker {
                 &offer.price,
                 tariff::other_zone(&offer.price, self.books.year()),
             ),
-            months: cost
-                .iter()
-                .filter(|_| offer.price.kwh.is_some())
-                .flat_map(|cost| self.months(cost))
-                .collect(),
+            months: match &cost {
+                Some(cost) if offer.price.kwh.is_some() => self.months(cost).collect(),
+                _ => Vec::new(),
+            },
             other_currency: false,
             // What the user pays now may be a monthly sum that covers their consumption.
             omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,

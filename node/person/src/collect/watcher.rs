@@ -259,11 +259,10 @@ impl<'v> FolderScan<'v> {
             self.waiting(&file, &seen.file.name, CollectWhy::Interrupted),
         )
         .await?;
-        let cut = before.and_then(|before| {
-            before
-                .open_ended
-                .filter(|_| before.size_bytes < seen.size_bytes)
-        });
+        let cut = match before {
+            Some(before) if before.size_bytes < seen.size_bytes => before.open_ended,
+            _ => None,
+        };
         match self.import_all(seen, &file, files, mark, cut).await? {
             Some(given_up) => self.note(seen, given_up).await,
             None => self.clear(&file).await,
@@ -305,8 +304,10 @@ impl<'v> FolderScan<'v> {
                 Content::Unpacked(bytes) => bytes,
                 Content::OnDisk(path) if seen.size_bytes <= IMPORT_MAX_BYTES as u64 => {
                     let seen = seen.clone();
-                    let read =
-                        blocking(move || Ok(fs::read(path).ok().filter(|_| seen.is_unchanged())));
+                    let read = blocking(move || match fs::read(path) {
+                        Ok(bytes) if seen.is_unchanged() => Ok(Some(bytes)),
+                        _ => Ok(None),
+                    });
                     let Some(bytes) = read.await? else {
                         return Ok(None);
                     };
@@ -333,7 +334,7 @@ impl<'v> FolderScan<'v> {
                     &mut waits
                 } = Some(self.waiting(file, &name, why));
             }
-            mark.open_ended = import.clone().filter(|_| is_open_ended);
+            mark.open_ended = if is_open_ended { import.clone() } else { None };
         }
         if let Some(waiting) = waits {
             self.folder.waiting.insert(0, waiting);
@@ -437,7 +438,9 @@ impl<'v> FolderScan<'v> {
             return Ok(Some(CollectWhy::Question));
         }
         let dry_run = would_leave(self.api, &kinds).await?;
-        if let Some(cut) = cut.filter(|_| !dry_run) {
+        if let Some(cut) = cut
+            && !dry_run
+        {
             self.folder.records = self
                 .folder
                 .records

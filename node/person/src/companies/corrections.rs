@@ -64,7 +64,11 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
 pub fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> CorrectionJson {
     let is_known = matches!(correction.change, Change::NoContractAt(_)) && currencies.len() == 1;
     CorrectionJson {
-        currency: currencies.first().filter(|_| is_known).cloned(),
+        currency: if is_known {
+            currencies.first().cloned()
+        } else {
+            None
+        },
         ..correction_json(correction)
     }
 }

@@ -102,15 +102,11 @@ pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<Directo
             ..(*listed).clone()
         }
     };
-    let (found, items) = (
-        found.len(),
-        found.iter().take(FOUND_MAX).map(item).collect(),
-    );
     Ok(DirectoryJson {
         companies: directory.companies.len(),
         date: directory.date.clone(),
-        found,
-        items,
+        found: found.len(),
+        items: found.iter().take(FOUND_MAX).map(item).collect(),
     })
 }
 

@@ -65,7 +65,9 @@ pub async fn companies_rename(
     let sources = Sources::read(&api).await?;
     let entry = sources.join().take_any(&who)?;
     let register = sources.join();
-    if let Some(peer) = entry.peer().filter(|_| entry.keys.is_empty()) {
+    if let Some(peer) = entry.peer()
+        && entry.keys.is_empty()
+    {
         api.run(command::Rename {
             old: peer.peer.clone(),
             new: name,

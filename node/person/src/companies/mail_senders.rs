@@ -120,9 +120,11 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
 }
 
 fn item(sender: Sender) -> Reply<ImportItem> {
-    let id = RecordId::escape(&sender.sender)
-        .ok()
-        .filter(|_| sender.sender.contains('.'));
+    let id = if sender.sender.contains('.') {
+        RecordId::escape(&sender.sender).ok()
+    } else {
+        None
+    };
     let record = RecordPath {
         kind: read_kind("company")?,
         id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))?,

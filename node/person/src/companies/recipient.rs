@@ -57,9 +57,10 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
         || found.listed.is_some_and(|one| {
             is_same(&who.email, &one.email) || is_same(&who.address, &one.address)
         });
-    who.legal_name = found
-        .listed
-        .filter(|_| is_meant)
-        .map(|listed| listed.company.clone());
+    who.legal_name = if is_meant {
+        found.listed.map(|listed| listed.company.clone())
+    } else {
+        None
+    };
     who
 }

@@ -502,9 +502,10 @@ impl Register {
             peers.retain(is_exact);
         }
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
-        let mut named = self
-            .named(who)
-            .or_else(|| self.found(&short_key(who)).filter(|_| !peers.is_empty()));
+        let mut named = self.named(who);
+        if named.is_none() && !peers.is_empty() {
+            named = self.found(&short_key(who));
+        }
         if let Some(company) = named {
             peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
             // A friend or customer who was paid by transfer does not count as a second company.

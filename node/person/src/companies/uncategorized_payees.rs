@@ -44,12 +44,15 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let mut unknown: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
     for (payment, amount) in books.spending() {
         let (count, sum) = spent.entry(&payment.currency).or_default();
-        *count = *count + u64::from(!payment.is_foreign);
-        *sum = *sum + amount;
+        *count += u64::from(!payment.is_foreign);
+        *sum += amount;
         let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
-        let Some(payee) = payment.payee.as_deref().filter(|_| is_unknown) else {
+        let Some(payee) = payment.payee.as_deref() else {
             continue;
         };
+        if !is_unknown {
+            continue;
+        }
         let first = UncategorizedPayee {
             payee,
             payments: 0,
@@ -61,7 +64,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
             .or_insert(first);
         one.amount += amount;
         if amount > Decimal::ZERO {
-            one.payments = one.payments + 1;
+            one.payments += 1;
             one.last = payment.day;
         }
     }

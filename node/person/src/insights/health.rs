@@ -72,7 +72,7 @@ fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str,
     let of = |group, field| Some((group, plausible(row.label(field))?));
     match measure {
         "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
-        _ => of(measure, "mean")
-            .filter(|_| row.text("measure") == measure && row.text("unit") == unit),
+        _ if row.text("measure") == measure && row.text("unit") == unit => of(measure, "mean"),
+        _ => None,
     }
 }

@@ -166,9 +166,9 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
             .ok()
             .and_then(|day| usage.days.get(&day))
         {
-            days = days + 1;
-            value = value + amount;
-            before = before + earlier;
+            days += 1;
+            value += amount;
+            before += earlier;
         }
     }
     let sources = usage

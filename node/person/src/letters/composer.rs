@@ -315,7 +315,9 @@ impl<'c> Composer<'c> {
                 Some(MoveRole::Employer | MoveRole::Landlord | MoveRole::Public)
             );
         let mut to = vec![self.facts["company"].clone()];
-        to.extend(has_desk.then(|| self.text("desk")));
+        if has_desk {
+            to.push(self.text("desk"));
+        }
         self.finish(
             LetterStep {
                 what,

@@ -46,10 +46,10 @@ async fn summary(api: &Api, plan: Option<&Plan>, current: &Current) -> Reply<Mov
         day: plan.map(|plan| plan.day),
         today: today(api),
         current: current.lines.clone(),
-        pending: plan
-            .filter(|_| stage.is_pending())
-            .map(|plan| plan.new.clone())
-            .unwrap_or_default(),
+        pending: match plan {
+            Some(plan) if stage.is_pending() => plan.new.clone(),
+            _ => BTreeMap::new(),
+        },
         superseded: stage.has_moved() && plan.is_some_and(|plan| plan.new != current.lines),
         paths: current.paths(),
         items: Vec::new(),
@@ -63,7 +63,10 @@ async fn shown(api: &Api, lang: &str) -> Reply<MoveJson> {
     let current = Current::read(api).await?;
     let mut view = summary(api, plan.as_ref(), &current).await?;
     view.items = tasks(api, plan.as_ref(), &current, Lang::of_locale(lang)).await?;
-    match plan.filter(|_| view.open().next().is_none()) {
+    if view.open().next().is_some() {
+        return Ok(view);
+    }
+    match plan {
         Some(plan) if plan.progress == Progress::Moved => {
             Plan {
                 progress: Progress::Done,
@@ -124,9 +127,12 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
         _ => checked(&request.address, &former)?,
     };
     let day = typed_day(&request.on, Lang::of_locale(&request.lang))?;
-    let day = day
-        .or(before.filter(|_| is_pending).map(|plan| plan.day))
-        .ok_or(LetterRefusal::MoveNeedsDay {})?;
+    let planned_day = if is_pending {
+        before.map(|plan| plan.day)
+    } else {
+        None
+    };
+    let day = day.or(planned_day).ok_or(LetterRefusal::MoveNeedsDay {})?;
     // Nothing is left to hold back, and the person must not believe otherwise.
     if new == former && day > today(api) {
         return Err(LetterRefusal::MovedAlready {}.into());

@@ -150,12 +150,13 @@ impl OpenRequests {
             // The report about a reply also names the letter, which did arrive.
             return by_id(&|mailing| is_in_thread(mailing, head) || quotes(secret(mailing)));
         }
+        if head.has_failed {
+            return None;
+        }
         let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
         let subject = head.subject.to_lowercase();
         let found = in_thread.or_else(|| by_reference(&|word| subject.contains(word)));
-        found
-            .or_else(|| by_reference(&quotes))
-            .filter(|_| !head.has_failed)
+        found.or_else(|| by_reference(&quotes))
     }
 }
 
@@ -205,22 +206,19 @@ pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
 
 /// Whether an address [`speaks_for`] the recipient of one of the request's letters.
 pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
-    let written = request
-        .steps
-        .iter()
-        .filter_map(|step| Some(&step.letter.as_ref()?.email));
+    let is_answered_for = |to: &str| speaks_for(from, &to.to_lowercase(), own);
+    if request.mailings.is_empty() {
+        let mut letters = request.steps.iter().filter_map(|step| step.letter.as_ref());
+        return letters.any(|letter| is_answered_for(&letter.email));
+    }
     // An address that was corrected before sending, or that bounced, may be a stranger's.
-    let mailed = request.mailings.iter().filter(|mailing| {
+    let mut mailed = request.mailings.iter().filter(|mailing| {
         matches!(
             mailing.outcome,
             MailingOutcome::Sent | MailingOutcome::Unknown
         )
     });
-    let addresses = mailed
-        .map(|mailing| &mailing.to)
-        .chain(written.filter(|_| request.mailings.is_empty()));
-    let mut addresses = addresses.map(|to| to.to_lowercase());
-    addresses.any(|to| speaks_for(from, &to, own))
+    mailed.any(|mailing| is_answered_for(&mailing.to))
 }
 
 /// Keeps a mail with the request that it answers. This is durable, and a second call with the same
@@ -288,7 +286,11 @@ pub async fn file(
     if reply.sure {
         reply.message_id.clone_from(&head.message_id);
     }
-    let bounced = mailing.filter(|_| reply.kind == ReplyKind::Bounce);
+    let bounced = if reply.kind == ReplyKind::Bounce {
+        mailing
+    } else {
+        None
+    };
     let comes_back = |one: &Mailing| {
         one.outcome != MailingOutcome::Bounced
             && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
@@ -306,20 +308,18 @@ pub async fn file(
     } else {
         MAIL_MAX_BYTES
     };
-    for file in contents
-        .files
-        .into_iter()
-        .filter(|_| contents.delivery.is_none() && is_whole)
-    {
-        if file.bytes.len() > room {
-            reply.cut = true;
-            continue;
+    if contents.delivery.is_none() && is_whole {
+        for file in contents.files {
+            if file.bytes.len() > room {
+                reply.cut = true;
+                continue;
+            }
+            room -= file.bytes.len();
+            reply
+                .kept
+                .push(files::put_answer(api, &file.name, &file.bytes).await?);
+            reply.files.push(file.name);
         }
-        room -= file.bytes.len();
-        reply
-            .kept
-            .push(files::put_answer(api, &file.name, &file.bytes).await?);
-        reply.files.push(file.name);
     }
     let mut changed = vec![("replies", request.replies.len())];
     if let Some(place) = request.mailings.iter().position(comes_back) {

@@ -352,11 +352,9 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         // The provider's clock and the day that the person noted may both be a little off.
         let sent_on = proceeding.posted().first().map(|first| first.sent.on);
         on = on.or(Some(reply.day().min(today)).max(sent_on));
-        found.covers.extend(
-            covered(&proceeding, &reply.text)
-                .into_iter()
-                .filter(|_| what.is_answer()),
-        );
+        if what.is_answer() {
+            found.covers.extend(covered(&proceeding, &reply.text));
+        }
     }
     if what.is_answer() {
         found.covers.extend(covered(&proceeding, &text));

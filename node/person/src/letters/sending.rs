@@ -49,7 +49,9 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     // changes nothing.
     let company = lookup::one(api, &proceeding.addressee()).await.ok();
     let company = company.map(|company| recipient(company.who, proceeding, place));
-    let confirmed = company.and_then(|company| company.email.filter(|_| !company.guessed));
+    let confirmed = company
+        .filter(|company| !company.guessed)
+        .and_then(|company| company.email);
     let enclosed = proceeding.enclosed(place);
     let step = &mut proceeding.steps[place];
     let letter = step.letter.get_or_insert_default();
@@ -106,9 +108,9 @@ async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
         Some(outgoing) => outgoing,
     };
     let account = mailboxes::sender(api, asked.from.as_deref()).await?;
-    if let Some(earlier) = proceeding
-        .mishap()
-        .filter(|_| proceeding.is_in_doubt() && !asked.again)
+    if let Some(earlier) = proceeding.mishap()
+        && proceeding.is_in_doubt()
+        && !asked.again
     {
         return Err(LetterRefusal::MaybeSent {
             id,

@@ -232,8 +232,10 @@ pub async fn commit(
                 }
             }
         }
-        for (number, bucket) in buckets.0.iter().filter(|_| mails > 0) {
-            tx.put(&Buckets::key(*number), bucket);
+        if mails > 0 {
+            for (number, bucket) in &buckets.0 {
+                tx.put(&Buckets::key(*number), bucket);
+            }
         }
         let progress = ledger.of(&address);
         progress.cursors.insert(folder, cursor);

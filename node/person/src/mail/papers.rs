@@ -57,9 +57,10 @@ pub async fn import(api: &Api, whole: Vec<u8>, envelope: &Envelope<'_>) -> Reply
             is_unread = true;
             match all.first_mut() {
                 Some((file, _)) => file.reading().subtype = Some(Subtype::Unread),
-                None => all.extend(
-                    is_worth_keeping(api, envelope).then(|| (Content::unread(reading.text), false)),
-                ),
+                None if is_worth_keeping(api, envelope) => {
+                    all.push((Content::unread(reading.text), false))
+                }
+                None => {}
             }
         }
         () => {}

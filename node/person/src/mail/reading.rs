@@ -192,7 +192,9 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
         Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
         Err(Stop::Node(failure)) => return Err(failure),
     };
-    if let Some(imap) = reading.line.imap.take().filter(|_| error.is_none()) {
+    if let Some(imap) = reading.line.imap.take()
+        && error.is_none()
+    {
         imap.logout().await;
     }
     // The state comes first: whatever fails next, a refused password is not sent again.

@@ -116,10 +116,8 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
         smtp,
         user,
     } = GivenSettings::read(request)?;
-    let known = super::find(&api, &mailbox)
-        .await?
-        .filter(|_| imap.is_none());
-    let connected = known.is_some();
+    let known = super::find(&api, &mailbox).await?;
+    let connected = imap.is_none() && known.is_some();
     let found = match (imap, known.map(|known| known.account)) {
         (Some(imap), _) => Settings {
             imap,

@@ -35,7 +35,10 @@ fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
     let is_it = address(columns.next()?)? == from
         && address(columns.next()?)? == to
         && columns.next()? == ESTABLISHED;
-    columns.nth(3).filter(|_| is_it)?.parse().ok()
+    if !is_it {
+        return None;
+    }
+    columns.nth(3)?.parse().ok()
 }
 
 /// Reads `0100007F:1F90`: words of 32 bits in the machine's byte order, then the port.

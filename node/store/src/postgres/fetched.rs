@@ -122,13 +122,14 @@ impl Fetch {
             let first = fetch.rows.len();
             let mut first_unknown = None;
             while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
-                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < *limit)
+                if let Some(value) = value
+                    && first_unknown.is_none()
+                    && fetch.rows.len() - first < *limit
                 {
-                    Some(value) => {
-                        let row = (fetch.keep(key), fetch.keep(value));
-                        fetch.rows.push(row);
-                    }
-                    None => first_unknown = first_unknown.or(Some(key)),
+                    let row = (fetch.keep(key), fetch.keep(value));
+                    fetch.rows.push(row);
+                } else {
+                    first_unknown = first_unknown.or(Some(key));
                 }
             }
             let end = fetch.keep(first_unknown.unwrap_or(end));
@@ -239,10 +240,8 @@ impl Fetched {
         let rows = &fetch.rows[span.rows.clone()];
         let [first, beyond] =
             [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
-        let (first, count) = (
-            span.rows.start + first,
-            beyond.saturating_sub(first).min(limit),
-        );
+        let count = beyond.saturating_sub(first).min(limit);
+        let first = span.rows.start + first;
         (count == limit || end <= fetch.at(&span.end)).then_some((fetch, first..first + count))
     }
 }

@@ -320,7 +320,10 @@ impl Shard {
     #[must_use]
     pub fn unconfirmed_for(&self) -> Option<Duration> {
         let known = self.known();
-        let (running, wall) = known.renewed.filter(|_| known.ended.is_none())?;
+        if known.ended.is_some() {
+            return None;
+        }
+        let (running, wall) = known.renewed?;
         Some(running.elapsed().max(wall.elapsed().unwrap_or_default()))
     }
 

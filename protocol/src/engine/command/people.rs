@@ -166,7 +166,9 @@ impl Live {
         for (mut grant, mut loan, current) in readable {
             if *usage != Usage::NoValues {
                 let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
-                if let Some(deed) = deed_of(tx, usage).filter(|_| !places.is_empty()) {
+                if let Some(deed) = deed_of(tx, usage)
+                    && !places.is_empty()
+                {
                     audit::note(
                         tx,
                         id,

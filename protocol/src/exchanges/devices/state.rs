@@ -167,7 +167,9 @@ pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
             value: present.value.to_string(),
             at: present.at,
         };
-        details.extend((detail.value.len() <= DEVICE_DETAIL_MAX_BYTES).then_some(detail));
+        if detail.value.len() <= DEVICE_DETAIL_MAX_BYTES {
+            details.push(detail);
+        }
     }
     Ok(details)
 }
@@ -181,7 +183,9 @@ pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
         .filter(|grant| grant.is_lending(tx.wall()))
     {
         let holder = Relationship::load(tx, grant.relationship)?;
-        lent.extend((holder.their_profile.kind != NodeKind::Agent).then_some((holder, grant)));
+        if holder.their_profile.kind != NodeKind::Agent {
+            lent.push((holder, grant));
+        }
     }
     lent.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
     Ok(lent)

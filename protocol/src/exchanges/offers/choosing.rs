@@ -38,9 +38,10 @@ use crate::{
 /// An invitation with an address is refused, since anybody could make us dial into our own network
 /// with it.
 pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invitation>> {
-    let (Ok(Post::Choice(envelope)), Some((receiver, _))) =
-        (Post::read(post), Shop::of(tx)?.secrets)
-    else {
+    let Some((receiver, _)) = Shop::of(tx)?.secrets else {
+        return Ok(None);
+    };
+    let Ok(Post::Choice(envelope)) = Post::read(post) else {
         return Ok(None);
     };
     let Some(choice) = Choice::open(&envelope, XWingSecret::from_bytes(receiver.bytes())) else {

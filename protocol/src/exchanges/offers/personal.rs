@@ -158,11 +158,11 @@ pub(crate) fn ended_by_erasure(
     peer: &Relationship,
     erased: impl Fn(&str) -> bool,
 ) -> StepResult<()> {
-    for wish in PeerWish::open_with(tx, peer.id)?
-        .into_iter()
-        .filter(|_| erased("quote_request"))
-    {
-        wish.end(tx, peer)?;
+    let wishes = PeerWish::open_with(tx, peer.id)?;
+    if erased("quote_request") {
+        for wish in wishes {
+            wish.end(tx, peer)?;
+        }
     }
     if erased("followed_offers") && peer.may_be_told() {
         Following::set(tx, peer, Vec::new())

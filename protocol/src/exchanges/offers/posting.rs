@@ -200,9 +200,8 @@ pub(super) fn withdraw(
         Withdrawal::SIGNED_AS,
         &(&name, category, &countries, at, until),
     )?;
-    own.outgoing = seller
-        .filter(|_| !countries.is_empty())
-        .map(|seller| Outgoing {
+    own.outgoing = match seller {
+        Some(seller) if !countries.is_empty() => Some(Outgoing {
             places: places(&markets, &own.offer, &countries),
             post: Post::Withdrawal(Withdrawal {
                 name,
@@ -214,7 +213,9 @@ pub(super) fn withdraw(
             })
             .encode(),
             until,
-        });
+        }),
+        _ => None,
+    };
     Ok(())
 }
 
@@ -239,10 +240,10 @@ impl Task for Postings {
         let claim = Ours::Show.run(tx)?;
         let ours = markets::ours(tx)?;
         let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
-        let wanted = claim
-            .as_ref()
-            .filter(|_| !urls.is_empty())
-            .map(|claim| (claim, &urls));
+        let wanted = match &claim {
+            Some(claim) if !urls.is_empty() => Some((claim, &urls)),
+            _ => None,
+        };
         for mut own in OwnOffer::standing(tx)? {
             if own
                 .signed

@@ -81,7 +81,11 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
     let mut taken_back = Vec::new();
     for grant in &given {
         // What the company gave back was not revoked by the person.
-        let returned = grant.ended_at().filter(|_| grant.given_back);
+        let returned = if grant.given_back {
+            grant.ended_at()
+        } else {
+            None
+        };
         taken_back.extend(
             grant
                 .selectors

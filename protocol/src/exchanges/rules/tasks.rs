@@ -61,11 +61,10 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
         Err(StepError::Refused(_)) => None,
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
     };
-    let lends = peer
-        .as_ref()
-        .filter(|_| rule.lends)
-        .map(|peer| lendable(tx, peer, &rule))
-        .transpose()?;
+    let lends = match &peer {
+        Some(peer) if rule.lends => lendable(tx, peer, &rule)?,
+        _ => Vec::new(),
+    };
     let waiting = if rule.lends {
         Vec::new()
     } else {
@@ -75,7 +74,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
         id,
         rule,
         name: peer.map(|peer| peer.petname),
-        lends: lends.unwrap_or_default(),
+        lends,
         waiting,
     })
 }
@@ -242,7 +241,9 @@ impl Task for Lendable {
         let mut companies = Vec::new();
         for peer in Relationship::all(tx)? {
             let selectors = lendable(tx, &peer, &Rule::default())?;
-            companies.extend((!selectors.is_empty()).then_some((peer.petname, selectors)));
+            if !selectors.is_empty() {
+                companies.push((peer.petname, selectors));
+            }
         }
         companies.sort_by(|one, other| one.0.cmp(&other.0));
         Ok(companies)

@@ -392,14 +392,16 @@ impl Task for AddOffer {
             }
             .into());
         }
-        for mut held in typed.into_iter().filter(|_| is_current) {
-            if let Source::Typed {
-                is_current: was @ true,
-                ..
-            } = &mut held.source
-            {
-                *was = false;
-                wish.keep(tx, &held);
+        if is_current {
+            for mut held in typed {
+                if let Source::Typed {
+                    is_current: was @ true,
+                    ..
+                } = &mut held.source
+                {
+                    *was = false;
+                    wish.keep(tx, &held);
+                }
             }
         }
         let id = OfferId::random(tx.rng);

@@ -97,7 +97,9 @@ impl Waiting {
     fn note(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
         let mut all = Self::all(tx)?;
         all.retain(|id| *id != wish.id);
-        all.extend(wish.is_waiting().then_some(wish.id));
+        if wish.is_waiting() {
+            all.push(wish.id);
+        }
         tx.put(&Key::meta("choices"), &Self(all));
         Ok(())
     }
@@ -503,8 +505,10 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> 
     for id in Waiting::all(tx)? {
         let deal = WishRow::find(tx, id)?.and_then(|wish| wish.deal);
         let peer = Relationship::find(tx, peer)?;
-        if let Some((deal, peer)) = deal.zip(peer) {
-            found.extend(deal.is_with(tx, &peer)?.then_some(id));
+        if let Some((deal, peer)) = deal.zip(peer)
+            && deal.is_with(tx, &peer)?
+        {
+            found.push(id);
         }
     }
     Ok(found)

@@ -38,7 +38,9 @@ pub(crate) fn add_to_export(
     for wish in WishRow::all(tx)? {
         let exported = exported(tx, &wish)?;
         page.items.retain(|item| item.record != exported.record);
-        page.items.extend(page.next.is_none().then_some(exported));
+        if page.next.is_none() {
+            page.items.push(exported);
+        }
     }
     Ok(())
 }

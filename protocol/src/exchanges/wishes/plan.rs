@@ -88,9 +88,9 @@ pub(super) fn plan(
         .into());
     }
     let seller = held.seller(tx)?;
-    if let Some(peer) = seller
-        .as_ref()
-        .filter(|_| named.is_none() && terms.name == BUILT_IN)
+    if let Some(peer) = seller.as_ref()
+        && named.is_none()
+        && terms.name == BUILT_IN
     {
         // As in any loan, what the two have signed comes before the built-in terms.
         let loan = Loan::Unasked {
@@ -141,7 +141,10 @@ fn route(
     seller: Option<&Relationship>,
     shunned: &[MarketUrl],
 ) -> StepResult<Route> {
-    let (Source::Market { inbox, .. }, None) = (&held.source, seller) else {
+    if seller.is_some() {
+        return Ok(Route::default());
+    }
+    let Source::Market { inbox, .. } = &held.source else {
         return Ok(Route::default());
     };
     let best = |all: Vec<MarketUrl>| {

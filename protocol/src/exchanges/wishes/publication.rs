@@ -52,10 +52,8 @@ impl Task for Publish {
             return Err(Refusal::NoMarketToUse {}.into());
         }
         let need = wish.need(tx.wall(), self.tells, &self.says)?;
-        if let Some(earlier) = wish
-            .published
-            .as_ref()
-            .filter(|_| wish.publication.is_some())
+        if let Some(earlier) = wish.published.as_ref()
+            && wish.publication.is_some()
         {
             let is_same = (&earlier.tells, &earlier.says) == (&need.tells, &need.says);
             return if is_same {

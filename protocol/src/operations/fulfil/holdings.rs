@@ -313,7 +313,8 @@ pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Val
         let (field, value) = one.fields.iter().find(|(field, _)| *field == path.field)?;
         Some((one.record.field(field.clone()), value.clone()))
     });
-    found.next().filter(|_| found.next().is_none())
+    let first = found.next()?;
+    found.next().is_none().then_some(first)
 }
 
 fn made(kind: &str, id: &str) -> RecordPath {

@@ -163,11 +163,9 @@ fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> StoreResult<Option<
 fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     for system in systems.iter().filter(|system| system.answers_rights) {
-        names.extend(
-            complete(tx, request, &system.name)?
-                .is_none()
-                .then(|| system.name.clone()),
-        );
+        if complete(tx, request, &system.name)?.is_none() {
+            names.push(system.name.clone());
+        }
     }
     Ok(names)
 }
@@ -348,7 +346,10 @@ impl Task for PutPart {
             ..
         } = self;
         let first = key(tx, &request, &system, 0);
-        let mut row: PartRow = tx.get(&first)?.filter(|_| page != 1).unwrap_or_default();
+        let mut row = match tx.get::<PartRow>(&first)? {
+            Some(row) if page != 1 => row,
+            _ => PartRow::default(),
+        };
         let next = row.pages.len() as u64 + 1;
         if !(1..=next).contains(&page.into()) {
             return Err(Refusal::PartPageOutOfOrder {

@@ -100,10 +100,10 @@ impl Marks {
         item: &ImportItem,
         said: Option<Whose>,
     ) -> impl Iterator<Item = [u8; 16]> {
-        let unscoped = self
-            .given
-            .filter(|_| said.is_some())
-            .map(|given| given.whole);
+        let unscoped = match self.given {
+            Some(given) if said.is_some() => Some(given.whole),
+            _ => None,
+        };
         let listed = if said.is_some() && number_of(item).is_some() {
             &item.identity.likely[..]
         } else {
@@ -233,7 +233,10 @@ impl Who {
         if let Some(scoped) = scoped {
             candidates.extend(rows(&scoped)?.iter().map(|known| (known.record, true)));
         }
-        if let Some(given) = given.filter(|_| candidates.is_empty() && around.said.is_some()) {
+        if let Some(given) = given
+            && candidates.is_empty()
+            && around.said.is_some()
+        {
             // Older programs stored identifiers without a scope, and so does an import that names
             // nobody.
             for known in rows(&given.whole)? {
@@ -245,14 +248,18 @@ impl Who {
                         whose => Some(whose) == around.said,
                     },
                 };
-                candidates.extend(is_it.then_some((known.record, true)));
+                if is_it {
+                    candidates.push((known.record, true));
+                }
             }
         }
         let exact = identity
             .likely
             .iter()
             .find(|text| text.starts_with(Identity::EXACT));
-        if let Some(exact) = exact.filter(|_| candidates.is_empty()) {
+        if let Some(exact) = exact
+            && candidates.is_empty()
+        {
             // A corrected reading may change day, amount and text at once, so no field is compared
             // here.
             let same = identities::of(tx, tx.identity_tag(kind, &within, exact))?;
@@ -295,8 +302,9 @@ impl Who {
                             !around.is_anothers(tx, &who.record)? && may_be_assigned(tx, row, item)?
                         }
                     };
-                    candidates
-                        .extend((is_it && !(around.is_taken)(record)).then_some((record, false)));
+                    if is_it && !(around.is_taken)(record) {
+                        candidates.push((record, false));
+                    }
                 }
             }
         }

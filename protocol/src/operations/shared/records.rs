@@ -113,9 +113,12 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
         return Ok(None);
     };
     let whose = about::whose(tx, &record)?;
-    let Some(row) = record::row_of(tx, &record)?.filter(|_| is_shared(&record, whose)) else {
+    let Some(row) = record::row_of(tx, &record)? else {
         return Ok(None);
     };
+    if !is_shared(&record, whose) {
+        return Ok(None);
+    }
     let fields = u32::try_from(row.fields.len()).expect("a record holds few fields");
     let mut bytes = Head {
         is_about_everybody: whose == Whose::Everybody,
@@ -183,10 +186,12 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         tx.note(Note::ProfileChanged);
     }
     tx.received.extend(written);
-    tx.removed.extend((!removed.is_empty()).then_some(Gone {
-        record,
-        whose: before,
-        fields: removed,
-    }));
+    if !removed.is_empty() {
+        tx.removed.push(Gone {
+            record,
+            whose: before,
+            fields: removed,
+        });
+    }
     Ok(())
 }

@@ -140,10 +140,8 @@ impl Pairings {
         if let Scanned::Code(code) = &scanned {
             // A code is not used up, so its company need not hear of this. One with a box has
             // private addresses, which many nodes share.
-            if let Some(peer) = pairing
-                .connected_as
-                .take()
-                .filter(|_| pairing.markets.is_empty())
+            if let Some(peer) = pairing.connected_as.take()
+                && pairing.markets.is_empty()
             {
                 return Err(Refusal::ConnectedAlready { peer }.into());
             }

@@ -226,13 +226,15 @@ impl Pairing {
                 .unwrap_or_default(),
             ended: self.ended.clone(),
             others_tried: self.others_tried,
-            person: self
-                .relationship
-                .filter(|_| self.stage != PairingStage::Ended),
-            customer: self
-                .customer
-                .clone()
-                .or_else(|| account.clone().filter(|_| self.role == Role::Inviter)),
+            person: if self.stage != PairingStage::Ended {
+                self.relationship
+            } else {
+                None
+            },
+            customer: match &self.customer {
+                None if self.role == Role::Inviter => account.clone(),
+                customer => customer.clone(),
+            },
             account,
             by_code: self.code.is_some(),
             markets: self.markets.clone(),

@@ -84,11 +84,15 @@ impl Tries {
     }
 
     pub(super) fn next(&mut self, running: Duration) -> Option<Vec<String>> {
-        if self.has_connected {
+        let addresses = if self.has_connected {
             self.alone.pop()
         } else {
             self.again.take()
+        };
+        if running < self.until {
+            addresses
+        } else {
+            None
         }
-        .filter(|_| running < self.until)
     }
 }

@@ -338,15 +338,12 @@ impl Task for Sets {
         };
         let accepted = accepted(tx)?;
         let mut defaults = Vec::new();
-        for scope in [ALL]
-            .into_iter()
-            .chain(CLASSES)
-            .chain(Purpose::all())
-            .filter(|_| !is_company)
-        {
-            let name =
-                read(tx, DEFAULTS, scope)?.or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
-            defaults.extend(name.map(|name| (name, scope.to_owned())));
+        if !is_company {
+            for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {
+                let name = read(tx, DEFAULTS, scope)?
+                    .or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
+                defaults.extend(name.map(|name| (name, scope.to_owned())));
+            }
         }
         let listed = |set: Set| Listed {
             default_for: defaults

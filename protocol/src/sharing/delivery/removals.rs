@@ -38,7 +38,9 @@ pub(crate) fn unheard_removals(
     let lent = |place| grant.still_lent(place).map(|lent| &lent.selector);
     let mut removed = Vec::new();
     for (key, row) in tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)? {
-        if let Some(selector) = lent(key.selector()).filter(|_| row.gone.is_some()) {
+        if let Some(selector) = lent(key.selector())
+            && row.gone.is_some()
+        {
             let (Selector::Field(FieldPath { field, .. }) | Selector::Column { field, .. }) =
                 selector;
             removed.push(Selector::Field(FieldPath {

@@ -234,7 +234,9 @@ pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()
     for (field, view) in &exported.fields {
         let (giver, waits) = of_field(tx, &exported.record, field, &view.source)?;
         exported.giver = exported.giver.or(giver);
-        exported.waiting.extend(waits.then(|| field.clone()));
+        if waits {
+            exported.waiting.push(field.clone());
+        }
     }
     Ok(())
 }

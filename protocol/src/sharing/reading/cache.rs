@@ -211,10 +211,10 @@ impl ReadCache {
             .nth(position)
             .expect("the choice is one of the candidates");
         let cell = HeldCell::read(&stored)?;
-        let selector_text = column_text
-            .as_deref()
-            .filter(|_| record.is_some())
-            .unwrap_or(&text);
+        let selector_text = match column_text.as_deref() {
+            Some(column_text) if record.is_some() => column_text,
+            _ => &text,
+        };
         let aad = || {
             let bound_to = CellPlace {
                 relationship: &peer.tag,

@@ -47,15 +47,15 @@ impl Budget {
 /// before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
     const OF_GRANTS: [Table; 2] = [Table::Cells, Table::FieldKeys];
-    let of_people = [
+    let mut of_people = vec![
         Table::Chosen,
         Table::Relationships,
         Table::TheirLogs,
         Table::Grants,
     ];
-    let of_people = of_people
-        .into_iter()
-        .chain((*usage == Usage::Kept).then_some(Table::Uses));
+    if *usage == Usage::Kept {
+        of_people.push(Table::Uses);
+    }
     let mut rounds = people.chunks(PREFETCHED);
     let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
     if !tx.is_remote() || *usage == Usage::NoValues {
@@ -202,13 +202,14 @@ pub(crate) fn fill(
     loan: &mut LoanView,
     budget: &mut Budget,
 ) -> StoreResult<Vec<u16>> {
+    if grant.mode == Mode::Reference {
+        loan.records.clear();
+        return Ok(Vec::new());
+    }
     let mut records = BTreeMap::<RecordPath, Vec<_>>::new();
     let mut places = Vec::new();
     let scoped = grant.scoped();
-    for place in current
-        .into_iter()
-        .filter(|_| grant.mode != Mode::Reference)
-    {
+    for place in current {
         let selector = grant.selector(place);
         let mut after = None;
         while !budget.is_cut {

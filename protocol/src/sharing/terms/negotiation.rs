@@ -199,10 +199,10 @@ impl Negotiation {
     }
 
     fn text_in(&self, round: usize) -> &Text {
-        self.counter
-            .as_ref()
-            .filter(|_| matches!(round, 1 | 2))
-            .unwrap_or(&self.first)
+        match (round, &self.counter) {
+            (1 | 2, Some(counter)) => counter,
+            _ => &self.first,
+        }
     }
 
     /// The round in which the text that is now open or accepted was offered.
@@ -300,10 +300,11 @@ impl Negotiation {
     /// The agreement's hash, once a text is accepted.
     #[must_use]
     pub fn agreement(&self, parties: &Parties) -> Option<Hash> {
+        if self.state() != State::Accepted {
+            return None;
+        }
         let statements = self.statements(parties);
-        let accepted = statements
-            .last()
-            .filter(|_| self.state() == State::Accepted)?;
+        let accepted = statements.last()?;
         Some(sha256(&[
             b"allod/agreement/2",
             &statements[self.offered_in()],

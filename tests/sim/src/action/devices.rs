@@ -52,11 +52,8 @@ pub fn act(actors: &mut Actors<'_>) {
             .is_none()
     };
     let others = Vec::from_iter(others.filter(are_strangers));
-    if let Some(other) = actors
-        .rng
-        .pick(&others)
-        .copied()
-        .filter(|_| devices.is_empty())
+    if let Some(other) = actors.rng.pick(&others).copied()
+        && devices.is_empty()
     {
         for device in [node, other] {
             actors

@@ -14,22 +14,21 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let to = (*actors.rng.pick(&NAMES).expect("there are names")).to_owned();
     let held = actors.world.stored_grants(node, Direction::Held);
-    let Some(person) = actors
-        .rng
-        .pick(&held)
-        .map(|grant| grant.relationship)
-        .filter(|_| actors.rng.below(3) > 0)
-    else {
-        let task = match actors.rng.below(4) {
-            0 => OurRecipients::Remove(to),
-            _ => OurRecipients::Add(
-                purpose(),
-                Recipient::new(to, "carrier.example".into(), actors.selectors(false)),
-            ),
-        };
-        actors.say(|world| format!("{} runs {task:?}", world.name(node)));
-        actors.commands(node, [task.erase()]);
-        return;
+    let picked = actors.rng.pick(&held).map(|grant| grant.relationship);
+    let person = match picked {
+        Some(person) if actors.rng.below(3) > 0 => person,
+        _ => {
+            let task = match actors.rng.below(4) {
+                0 => OurRecipients::Remove(to),
+                _ => OurRecipients::Add(
+                    purpose(),
+                    Recipient::new(to, "carrier.example".into(), actors.selectors(false)),
+                ),
+            };
+            actors.say(|world| format!("{} runs {task:?}", world.name(node)));
+            actors.commands(node, [task.erase()]);
+            return;
+        }
     };
     actors.say(|world| format!("{} hands values to {to}", world.name(node)));
     let usage = Usage::Passed {

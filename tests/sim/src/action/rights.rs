@@ -41,7 +41,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .connectors
                 .get(&node)
                 .map(|connector| connector.name);
-            if let Some(system) = system.filter(|_| !one.is_ours && actors.rng.below(4) > 0) {
+            if let Some(system) = system
+                && !one.is_ours
+                && actors.rng.below(4) > 0
+            {
                 let part = part(system, one, actors.rng.below(2) == 0);
                 actors.commands(node, [part.erase()]);
             }

@@ -38,8 +38,12 @@ impl Actors<'_> {
                             self.world.copy_of(peer, facts.id, place).0.is_some(),
                             "{name} lacks a key"
                         );
-                        let text =
-                            text.filter(|_| self.world.may_have(owner, &tag, selector, path));
+                        let text = match text {
+                            Some(text) if self.world.may_have(owner, &tag, selector, path) => {
+                                Some(text)
+                            }
+                            _ => None,
+                        };
                         assert_eq!(
                             held.as_deref(),
                             text,
@@ -100,9 +104,12 @@ impl Actors<'_> {
             .iter()
             .filter_map(|one| Some((one, facts_of(&one.grant)?)))
             .collect();
-        let Some((_, first)) = taken.first().filter(|_| as_it_was(owner)) else {
+        let Some((_, first)) = taken.first() else {
             return;
         };
+        if !as_it_was(owner) {
+            return;
+        }
         let peer = first.peer;
         let tag = first.tag;
         let name = self.world.name(owner);
@@ -154,7 +161,10 @@ impl Actors<'_> {
         let for_good = taken
             .iter()
             .any(|(_, facts)| facts.mode == Mode::Once && facts.not_after.is_none());
-        for (one, facts) in taken.iter().filter(|_| is_known && !for_good) {
+        if !is_known || for_good {
+            return;
+        }
+        for (one, facts) in &taken {
             let may_read = one
                 .selectors
                 .iter()
@@ -172,11 +182,10 @@ impl Actors<'_> {
     /// Notes what a revocation says was handed over, so that it is checked when a market delivers
     /// late.
     pub(super) fn note_handed_over(&mut self, owner: NodeId, view: &RevokedView) {
-        for one in view
-            .revoked
-            .iter()
-            .filter(|_| !self.model.restored_us.contains_key(&owner))
-        {
+        if self.model.restored_us.contains_key(&owner) {
+            return;
+        }
+        for one in &view.revoked {
             let Some(facts) = self
                 .model
                 .grants
@@ -205,9 +214,12 @@ impl Actors<'_> {
             let delivered = told
                 .iter()
                 .any(|told| told.peer == known.petname && told.state == Delivery::Delivered);
-            let Some(peer) = self.world.named(&known.calls_itself).filter(|_| delivered) else {
+            let Some(peer) = self.world.named(&known.calls_itself) else {
                 continue;
             };
+            if !delivered {
+                continue;
+            }
             let listens = self
                 .world
                 .known_as(peer, &known.tag)

@@ -59,9 +59,13 @@ impl Entries {
             .iter()
             .filter(|(key, _)| Table::of(key) == Some(Table::Entries))
         {
-            let (Some(log), Some(sequence), Some(part)) =
-                (key.get(1..17), key.get(17..25), key.get(25))
-            else {
+            let Some(log) = key.get(1..17) else {
+                continue;
+            };
+            let Some(sequence) = key.get(17..25) else {
+                continue;
+            };
+            let Some(part) = key.get(25) else {
                 continue;
             };
             // A header comes before the other parts of its entry.
@@ -119,7 +123,10 @@ impl Entries {
         }
         // Bodies have kept keys of their own.
         for row in rows.iter().filter(|row| row.table == Table::EntryKeys) {
-            let (Some(log), Some(sequence)) = (row.key.get(1..17), row.key.get(17..25)) else {
+            let Some(log) = row.key.get(1..17) else {
+                continue;
+            };
+            let Some(sequence) = row.key.get(17..25) else {
                 continue;
             };
             let Some(log) = self.logs.get(log).copied() else {
@@ -139,7 +146,7 @@ impl Entries {
                     break;
                 }
                 chain = after;
-                sequence = sequence + 1;
+                sequence += 1;
             }
         }
     }
@@ -153,10 +160,10 @@ impl Entries {
         payload_key: &SecretKey,
         spoils: &mut Spoils,
     ) -> bool {
-        let (Some(tag), Some(entry)) = (
-            self.tags.get(&log).copied(),
-            self.entries.get(&(log, sequence)),
-        ) else {
+        let Some(tag) = self.tags.get(&log).copied() else {
+            return false;
+        };
+        let Some(entry) = self.entries.get(&(log, sequence)) else {
             return false;
         };
         let Some(previous) = entry.previous else {

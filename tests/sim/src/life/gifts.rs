@@ -66,8 +66,8 @@ impl Life {
             .present(facts.owner)
             .filter(|(path, _)| selector.covers(path))
         {
-            if let Some(present) =
-                present.filter(|_| self.world.may_have(facts.owner, &facts.tag, selector, path))
+            if let Some(present) = present
+                && self.world.may_have(facts.owner, &facts.tag, selector, path)
             {
                 assert!(
                     has.contains(&present.text),

@@ -74,9 +74,12 @@ impl Life {
             .iter()
             .find(|node| node.kind == NodeKind::Vendor)
             .map(|node| node.id);
-        let Some(vendor) = vendor.filter(|_| self.world.seed / 7 % 2 == 1) else {
+        let Some(vendor) = vendor else {
             return;
         };
+        if self.world.seed / 7 % 2 != 1 {
+            return;
+        }
         if self.world.known(vendor, NodeId(0)).is_none() {
             self.actors().pair(vendor, NodeId(0));
             self.world.settle();

@@ -118,11 +118,11 @@ impl World {
     /// The running process that reads a box now.
     #[must_use]
     pub fn reader_of(&self, place: &Place) -> Option<(Process, Serves)> {
-        let reader = self
-            .markets
-            .readers
-            .get(place)
-            .filter(|_| !self.markets.down.contains(&place.0));
+        let reader = if self.markets.down.contains(&place.0) {
+            None
+        } else {
+            self.markets.readers.get(place)
+        };
         reader
             .copied()
             .filter(|(process, _)| self.is_there(*process))
@@ -142,16 +142,19 @@ impl World {
             .filter_map(|place| Some((place, self.reader_of(place)?)));
         let found = read
             .find(|(_, (to, _))| to.node != from.node && !self.network.is_cut(from.node, to.node));
-        let Some((place, (to, serves))) = found.filter(|_| !self.is_lost()) else {
-            let wait = self.chance.between(2_000_000, 10_000_000);
-            self.plan(
-                wait,
-                Coming::Notice {
-                    to: from,
-                    event: Event::DialFailed { outbound_id },
-                },
-            );
-            return;
+        let (place, (to, serves)) = match found {
+            Some(found) if !self.is_lost() => found,
+            _ => {
+                let wait = self.chance.between(2_000_000, 10_000_000);
+                self.plan(
+                    wait,
+                    Coming::Notice {
+                        to: from,
+                        event: Event::DialFailed { outbound_id },
+                    },
+                );
+                return;
+            }
         };
         let link = self.network.link_through_market(from, to);
         self.markets.links.insert(link, place.clone());

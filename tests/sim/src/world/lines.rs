@@ -37,22 +37,19 @@ impl World {
             .waiting
             .insert((from, outbound_id), Waiting { link, given_up });
         let is_stonewalled = link.is_through_market() && self.markets.temper.stonewalls;
-        let Some(known) = self
-            .network
-            .links
-            .get(&link)
-            .copied()
-            .filter(|_| !is_stonewalled)
-        else {
-            let wait = self.chance.below(1_000);
-            self.plan(
-                wait,
-                Coming::GivenUp {
-                    to: from,
-                    outbound_id,
-                },
-            );
-            return;
+        let known = match self.network.links.get(&link).copied() {
+            Some(known) if !is_stonewalled => known,
+            _ => {
+                let wait = self.chance.below(1_000);
+                self.plan(
+                    wait,
+                    Coming::GivenUp {
+                        to: from,
+                        outbound_id,
+                    },
+                );
+                return;
+            }
         };
         let to = known.other(from);
         self.tap(from.node, to.node, channel, false, &bytes);

@@ -302,9 +302,11 @@ impl World {
                 outbound_id,
                 addresses,
             } => {
-                let to = self
-                    .found_at(&addresses)
-                    .filter(|_| self.nodes[process.node.0].dials());
+                let to = if self.nodes[process.node.0].dials() {
+                    self.found_at(&addresses)
+                } else {
+                    None
+                };
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
                 self.plan(
                     wait,

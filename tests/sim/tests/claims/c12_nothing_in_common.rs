@@ -54,7 +54,7 @@ fn says_something(mut window: &[u8]) -> bool {
     {
         if !seen[*byte as usize] {
             seen[*byte as usize] = true;
-            different = different + 1;
+            different += 1;
         }
         window = rest;
     }

@@ -281,11 +281,13 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
 fn the_file_of_a_company_that_stays_away_is_read_ever_more_rarely() {
     let (mut world, alice, shop, _) = proven(2_806);
     world.stop(shop);
-    let read = (0..3 * 24 * 12).filter(|_| {
+    let mut count = 0;
+    for _ in 0..3 * 24 * 12 {
         world.run_for(Duration::from_secs(300));
-        serves(&mut world, alice, Found::Named, Vec::new())
-    });
-    let count = read.count();
+        if serves(&mut world, alice, Found::Named, Vec::new()) {
+            count += 1;
+        }
+    }
     assert!((10..40).contains(&count), "{count} times in three days");
 }
 

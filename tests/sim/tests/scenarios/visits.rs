@@ -219,7 +219,9 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
             seen.next_visit.is_none() && seen.last_problem.is_none(),
             "{seen:?}"
         );
-        away.extend((!seen.online).then_some(customer));
+        if !seen.online {
+            away.push(customer);
+        }
     }
     world.set(away[0], CITY, "Paris");
     world.grant(away[0], shop, [CITY]);

@@ -169,7 +169,9 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
             .windows(16)
             .chain(plain.windows(16))
             .find_map(|mark| owners.get(mark));
-        if let Some(owner) = owner.filter(|_| table != Table::Meta) {
+        if let Some(owner) = owner
+            && table != Table::Meta
+        {
             all[*owner].rows.push((key.clone(), plain));
         }
     }

@@ -385,7 +385,7 @@ impl Large<'_> {
                     let asked = Instant::now();
                     self.shop.revoke(customer)?;
                     longest = longest.max(since(asked).0);
-                    count = count + 1;
+                    count += 1;
                 }
                 self.shop.crowd.run_for(LOOK_EVERY / 2);
                 if let Some(ended) = child.try_wait().map_err(|error| error.to_string())? {

@@ -148,29 +148,31 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
         let said = outcome.said() + &outcome.stderr;
         assert!(!said.contains("Secret"), "{line}: {said}");
         let is_open = OPEN.contains(&line.split(' ').next().unwrap());
-        unasked.extend((outcome.exit != 6 && !is_open).then(|| format!("{line}: {said}")));
+        if outcome.exit != 6 && !is_open {
+            unasked.push(format!("{line}: {said}"));
+        }
     }
     assert!(unasked.is_empty(), "{unasked:#?}");
 
     let ask = max.ask(&[CITY]);
     let mut open = Vec::new();
     for (route, methods) in document["paths"].as_object().unwrap() {
+        if ["/v1/lock", "/v1/stop"].contains(&route.as_str()) {
+            continue;
+        }
         let path = route
             .replace("{id}", &ask)
             .replace("{name}", "Shop")
             .replace(['{', '}'], "");
-        for method in methods
-            .as_object()
-            .unwrap()
-            .keys()
-            .filter(|_| !["/v1/lock", "/v1/stop"].contains(&route.as_str()))
-        {
+        for method in methods.as_object().unwrap().keys() {
             let answer = request(&ana, &method.to_uppercase(), &path, "{}");
             assert!(
                 !answer.body.contains("Secret"),
                 "{method} {route}: {answer:?}"
             );
-            open.extend((answer.status != 423).then_some(route.as_str()));
+            if answer.status != 423 {
+                open.push(route.as_str());
+            }
         }
     }
     open.sort_unstable();

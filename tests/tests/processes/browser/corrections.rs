@@ -15,12 +15,10 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         browser.audits = true;
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
-        ana.environment.extend(
-            browser
-                .habits
-                .french
-                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-        );
+        if browser.habits.french {
+            ana.environment
+                .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+        }
         ana.start();
         let bank = "Date;Libellé;Montant;Devise\n2024-01-15;VIR SEPA BRANTOME;-300,00;EUR\n\
                     2024-01-16;PRLV SEPA ZORVAL;-40,00;EUR\n2024-01-17;CB QUINEL;-5,00;EUR\n";

@@ -18,12 +18,10 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.habits.keyboard = false;
         let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
-            node.environment.extend(
-                browser
-                    .habits
-                    .french
-                    .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-            );
+            if browser.habits.french {
+                node.environment
+                    .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+            }
             node.started()
         });
         ana.does("set 'contact/me/name=Ana Martin' 'contact/me/phone=06 39 98 12 34'");

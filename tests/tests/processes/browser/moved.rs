@@ -15,12 +15,10 @@ fn a_revocation_that_waits_leads_to_the_company_that_moved_in_both_languages() {
         browser.audits = true;
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
-        ana.environment.extend(
-            browser
-                .habits
-                .french
-                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-        );
+        if browser.habits.french {
+            ana.environment
+                .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+        }
         let (ana, mut shop) = lent(&world, ana, "");
         moves(&ana, &mut shop);
         ana.does("revoke shop --yes");

@@ -82,12 +82,10 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
         let shop = world.vendor("Ondelle");
-        ana.environment.extend(
-            browser
-                .habits
-                .french
-                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-        );
+        if browser.habits.french {
+            ana.environment
+                .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+        }
         ana.start();
         let mail = mbox(
             &[

@@ -15,12 +15,10 @@ fn rules_and_breaches_in_both_languages() {
         browser.habits.keyboard = false;
         let mut ana = world.home("ana", "person");
         let shop = world.vendor("Tilleul");
-        ana.environment.extend(
-            browser
-                .habits
-                .french
-                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-        );
+        if browser.habits.french {
+            ana.environment
+                .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+        }
         ana.start();
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");

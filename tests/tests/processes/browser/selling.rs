@@ -24,12 +24,10 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
             }
         };
         let mut shop = world.home("shop", "vendor");
-        shop.environment.extend(
-            browser
-                .habits
-                .french
-                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
-        );
+        if browser.habits.french {
+            shop.environment
+                .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
+        }
         let shop = shop.started();
         let ana = world.person("ana");
         pair(&shop, &ana);

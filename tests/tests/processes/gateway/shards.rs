@@ -158,7 +158,8 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         2
     );
 
-    let (_, grant) = (lends(&ana, "Albi"), lends(&cleo, "Caen"));
+    lends(&ana, "Albi");
+    let grant = lends(&cleo, "Caen");
     for person in [&ana, &cleo] {
         person.does("rights request shop access --yes");
     }

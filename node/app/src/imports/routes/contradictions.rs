@@ -94,8 +94,8 @@ async fn compare(
         ) in view.compared
         {
             let sum = all.entry(name).or_default();
-            sum.known = sum.known + known;
-            sum.replaced = sum.replaced + replaced;
+            sum.known += known;
+            sum.replaced += replaced;
             sum.example = sum.example.take().or(example);
         }
         so_far = view.so_far;

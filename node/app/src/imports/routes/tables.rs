@@ -19,7 +19,11 @@ pub(super) async fn remember(
         return Ok(());
     }
     let home = api.home().to_owned();
-    let map = TableMap::parse(&table.map).ok().filter(|_| is_answer);
+    let map = if is_answer {
+        TableMap::parse(&table.map).ok()
+    } else {
+        None
+    };
     blocking(move || {
         TableMaps::remember(&home, &shape, map, import.as_deref())
             .map_err(|error| Failure::io(&home, &error))

@@ -453,9 +453,10 @@ impl<'p> Series<'p> {
             _ => None,
         };
         // A bill that often differs has no new price until it has been paid twice.
-        let former = former
-            .map(|run| amount(run))
-            .filter(|_| is_steady || now.len() > 1);
+        if !is_steady && now.len() < 2 {
+            return (amount(now), None);
+        }
+        let former = former.map(|run| amount(run));
         (
             amount(now),
             former

@@ -81,11 +81,13 @@ impl Correction {
     /// Reads a `company` record. Returns `None` if it is no correction, or one that this Allod does
     /// not know.
     pub(in crate::finance) fn read(row: &Row) -> Option<Self> {
+        if row.is_given() {
+            return None;
+        }
         let list = |field| serde_json::from_str::<Vec<String>>(row.text(field)).ok();
         let (mark, ids) = MARKS
             .into_iter()
-            .find_map(|mark| Some((mark, list(mark)?)))
-            .filter(|_| !row.is_given())?;
+            .find_map(|mark| Some((mark, list(mark)?)))?;
         let some = |field| {
             Some(row.label(field))
                 .filter(|text| !text.is_empty())
@@ -152,8 +154,12 @@ impl Correction {
             Change::Leave => (PAYEES, Vec::new()),
         };
         fields.extend([(mark, list(&self.keys)), ("name", Value::text(&self.name))]);
-        fields.extend((self.called != self.name).then(|| ("called", Value::text(&self.called))));
-        fields.extend((!self.peers.is_empty()).then(|| ("relationships", list(&self.peers))));
+        if self.called != self.name {
+            fields.push(("called", Value::text(&self.called)));
+        }
+        if !self.peers.is_empty() {
+            fields.push(("relationships", list(&self.peers)));
+        }
         fields.extend(self.at.map(|at| ("at", Value::text(known_time(at)))));
         fields
     }

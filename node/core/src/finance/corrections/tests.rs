@@ -32,10 +32,8 @@ fn row(id: &str, cells: impl IntoIterator<Item = (impl Into<String>, String)>) -
 
 /// A correction of the companies with these names.
 fn said(names: &[&str], change: Change) -> Correction {
-    let (name, keys) = (
-        names[0].to_owned(),
-        names.iter().map(|name| key(name)).collect(),
-    );
+    let name = names[0].to_owned();
+    let keys = names.iter().map(|name| key(name)).collect();
     Correction {
         id: String::new(),
         at: None,
@@ -70,31 +68,34 @@ fn in_order(all: &[Correction]) -> Vec<Correction> {
 /// corrections take the way through their records.
 fn books(lines: &str, corrections: &[Correction]) -> Books {
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
-        for (at, line) in lines.lines().enumerate().filter(|_| kind == "transaction") {
-            let texts = format!("2026-{}", line.trim())
-                .split(';')
-                .map(str::to_owned)
-                .collect::<Vec<_>>();
-            visit(&row(
-                &at.to_string(),
-                ["date", "amount", "description", "category"]
-                    .into_iter()
-                    .zip(texts),
-            ));
-        }
-        for correction in corrections.iter().filter(|_| kind == "company") {
-            let text = |value| {
-                json::to_json(&value)
-                    .as_str()
-                    .map_or(json::to_json(&value).to_string(), str::to_owned)
-            };
-            visit(&row(
-                "a",
-                correction
-                    .written()
-                    .into_iter()
-                    .map(|(field, value)| (field, text(value))),
-            ));
+        if kind == "transaction" {
+            for (at, line) in lines.lines().enumerate() {
+                let texts = format!("2026-{}", line.trim())
+                    .split(';')
+                    .map(str::to_owned)
+                    .collect::<Vec<_>>();
+                visit(&row(
+                    &at.to_string(),
+                    ["date", "amount", "description", "category"]
+                        .into_iter()
+                        .zip(texts),
+                ));
+            }
+        } else if kind == "company" {
+            for correction in corrections {
+                let text = |value| {
+                    json::to_json(&value)
+                        .as_str()
+                        .map_or(json::to_json(&value).to_string(), str::to_owned)
+                };
+                visit(&row(
+                    "a",
+                    correction
+                        .written()
+                        .into_iter()
+                        .map(|(field, value)| (field, text(value))),
+                ));
+            }
         }
     };
     Books::read("Camille Roussel", jiff::civil::date(2026, 12, 25), each)

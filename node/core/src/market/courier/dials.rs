@@ -123,10 +123,10 @@ impl Dials {
             }
         );
         let goes_on = |attempt: &mut Attempt| {
-            attempt.post_at = CALL_AGAIN_AFTER
-                .get(attempt.retries)
-                .filter(|_| is_missing)
-                .map(|wait| now + *wait);
+            attempt.post_at = match CALL_AGAIN_AFTER.get(attempt.retries) {
+                Some(wait) if is_missing => Some(now + *wait),
+                _ => None,
+            };
             attempt.retries += 1;
             attempt.post_at.is_some()
         };

@@ -34,8 +34,9 @@ impl Links {
                     .0
                     .get_mut(&link)
                     .is_some_and(|link| link.request(outbound_id, channel, bytes, now));
-                out.events
-                    .extend((!is_queued).then_some(Event::Failed { outbound_id }));
+                if !is_queued {
+                    out.events.push_back(Event::Failed { outbound_id });
+                }
             }
             LinkCommand::Answer { exchange, bytes } => self.answer(exchange, Some(bytes)),
             LinkCommand::Refuse { exchange } => self.answer(exchange, None),

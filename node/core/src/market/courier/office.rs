@@ -324,7 +324,11 @@ impl Office {
             return;
         }
         let ends = [self.fresh_end(), frame.from];
-        let called = serves.filter(|_| frame.part == Part::Open);
+        let called = if frame.part == Part::Open {
+            serves
+        } else {
+            None
+        };
         if !called.is_some_and(|serves| self.links.offer(way, ends, serves, now, &mut self.out)) {
             self.out.post(
                 way,

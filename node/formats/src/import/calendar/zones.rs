@@ -132,7 +132,9 @@ impl Observance {
         let last = year.min(until.year());
         for year in [last.saturating_sub(1), last] {
             let at = day_in(year, &rule, start.date())?.to_datetime(start.time());
-            changes.extend((start..=until).contains(&at).then_some(at));
+            if (start..=until).contains(&at) {
+                changes.push(at);
+            }
         }
         Some(changes)
     }

@@ -40,8 +40,12 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
     for link in links(lines) {
         count += 1;
         changes |= link.first != link.second;
-        not_falling.extend((!link.falls()).then_some(link.line));
-        not_rising.extend((!link.rises()).then_some(link.line));
+        if !link.falls() {
+            not_falling.push(link.line);
+        }
+        if !link.rises() {
+            not_rising.push(link.line);
+        }
     }
     let gaps = if not_falling.len() <= not_rising.len() {
         not_falling

@@ -257,7 +257,10 @@ impl Column {
             .and_then(|format| by_format(format, cell));
         let day = by_format.or_else(|| self.days.date(without_hour(cell).0, century));
         // Only a payment's own date has a century, and is known to be recent.
-        day.or_else(|| counted_day(cell).filter(|_| self.century.is_some()))
+        if day.is_none() && self.century.is_some() {
+            return counted_day(cell);
+        }
+        day
     }
 }
 
@@ -464,17 +467,21 @@ impl Columns {
         };
         let free = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
         let mut found = self.0.iter_mut().filter(free);
-        let (Some(one), None) = (found.next(), found.next()) else {
+        let Some(one) = found.next() else {
             return false;
         };
+        if found.next().is_some() {
+            return false;
+        }
         one.become_field(field);
         true
     }
 
     /// Makes a column this field, unless one of the two is taken.
     pub(super) fn assign(&mut self, index: usize, schema: &Schema, field: &str) {
-        if let Some(line) =
-            line(schema, field).filter(|_| self.of(field).is_none() && self.0[index].is_free())
+        if let Some(line) = line(schema, field)
+            && self.of(field).is_none()
+            && self.0[index].is_free()
         {
             self.0[index].become_field(line);
         }
@@ -607,7 +614,10 @@ impl Columns {
                 .unclear_number
                 .as_ref()
                 .filter(|cell| column.numbers.is_unclear(cell));
-            if let Some(cell) = unclear.filter(|_| column.is_amount && map.decimal.is_none()) {
+            if let Some(cell) = unclear
+                && column.is_amount
+                && map.decimal.is_none()
+            {
                 // Few currencies have three decimals, so the mark more likely separates thousands.
                 map.decimal = Some(if cell.contains('.') {
                     Point::Comma

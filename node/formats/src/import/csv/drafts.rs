@@ -190,21 +190,27 @@ impl Reading {
                 .paid
                 .is_some_and(|paid| !signs.signed(paid.amount).is_negative())
         };
-        if let Some(payer) = self.payer.as_ref().filter(|_| is_in()) {
+        if let Some(payer) = self.payer.as_ref()
+            && is_in()
+        {
             let of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
             if let (Some(payer), Some(payee), None) =
                 (of(payer.as_str()), of("counterparty"), of("recipient"))
             {
                 let other_side = fields[payer].1.clone();
                 let recipient = std::mem::replace(&mut fields[payee].1, other_side);
-                fields.extend((payer != payee).then(|| (field_name("recipient"), recipient)));
+                if payer != payee {
+                    fields.push((field_name("recipient"), recipient));
+                }
             }
         }
-        for (name, value) in fields.iter_mut().filter(|_| self.is_in_cents) {
-            if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) =
-                (name.as_str(), value)
-            {
-                *number = hundredth(*number);
+        if self.is_in_cents {
+            for (name, value) in fields.iter_mut() {
+                if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) =
+                    (name.as_str(), value)
+                {
+                    *number = hundredth(*number);
+                }
             }
         }
         fields.extend(

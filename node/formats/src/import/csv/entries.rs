@@ -85,9 +85,12 @@ impl Entry {
 
     pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
         // This only bounds memory: a record with far fewer fields is already skipped and reported.
-        let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else {
+        let Some(value) = value else {
             return self;
         };
+        if self.fields.len() >= PROPERTIES_PER_CARD_MAX {
+            return self;
+        }
         let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
         self.fields.push((
             FieldName::parse(&name).expect("plain names are field names"),
@@ -198,7 +201,7 @@ impl Entries {
         let draft = RowDraft {
             line: entry.line,
             paid: None,
-            amount: amount.filter(|_| is_payment),
+            amount: if is_payment { amount } else { None },
             balance: None,
             day: day.as_deref(),
             account: &account,

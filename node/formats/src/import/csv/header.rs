@@ -203,7 +203,7 @@ pub(super) fn find(
             .position(|row| row.line >= line);
         return Ok(Head {
             separator,
-            at: at.filter(|_| line > 0),
+            at: if line > 0 { at } else { None },
             map: hints.map.cloned(),
         });
     }

@@ -188,10 +188,12 @@ impl Table<'_> {
                 .filter(|why| why.as_ref().err() == Some(&reason))
                 .count()
         };
-        self.unsure
-            .extend((lack(Reason::NoDay {}) > all.len()).then_some(Topic::Date));
-        self.unsure
-            .extend((all.is_empty() && lack(Reason::NoAmount {}) > 0).then_some(Topic::Amount));
+        if lack(Reason::NoDay {}) > all.len() {
+            self.unsure.insert(Topic::Date);
+        }
+        if all.is_empty() && lack(Reason::NoAmount {}) > 0 {
+            self.unsure.insert(Topic::Amount);
+        }
         // One answer about the unit can't be right for a meter of gas and one of electricity.
         let is_unknown = |one: &Reading| {
             one.meter > 0 && one.sort.unit.is_empty() && one.sort.commodity.is_empty()
@@ -203,8 +205,9 @@ impl Table<'_> {
         let is_assumed = self.complete_sorts(&mut all);
         let all = self.settle(&meter, all, &mut left_out);
         // The map that she confirms must hold no guess that she was not asked about.
-        self.unsure
-            .extend((is_assumed && !self.unsure.is_empty()).then_some(Topic::Supply));
+        if is_assumed && !self.unsure.is_empty() {
+            self.unsure.insert(Topic::Supply);
+        }
         self.sums = sums(&all, &meter.times, is_assumed);
         for reading in all {
             if let Ok(readings) = left_out.entry(reading.line).or_insert(Ok(Vec::new())) {
@@ -343,12 +346,11 @@ impl Table<'_> {
             .iter()
             .filter(|column| column.seen.is_constant())
             .flat_map(|column| column.seen.values());
-        let titles = self
-            .columns
-            .0
-            .iter()
-            .map(|column| &column.title)
-            .filter(|_| all.iter().all(|one| is_open(one.sort)));
+        let titles = if all.iter().all(|one| is_open(one.sort)) {
+            self.columns.0.iter().map(|column| &column.title).collect()
+        } else {
+            Vec::new()
+        };
         let hinted = match [&self.above.words]
             .into_iter()
             .chain(titles)
@@ -430,11 +432,8 @@ impl Names {
                 let plain = plain_title(name);
                 let sort = Sort::of(name);
                 let is_part = !sort.direction.is_empty() || WORDS.meters.part.are_in(&plain);
-                (
-                    next,
-                    Some(sort).filter(|_| !WORDS.meters.other.are_in(&plain)),
-                    is_part,
-                )
+                let is_other = WORDS.meters.other.are_in(&plain);
+                (next, (!is_other).then_some(sort), is_part)
             })
     }
 }
@@ -452,12 +451,19 @@ impl Reading {
         } else {
             self.sort.direction
         };
+        let direction = if has_direction || direction != DRAWN {
+            text(direction)
+        } else {
+            None
+        };
+        let from = if self.has_time || self.to.is_some() {
+            moment(self.from)
+        } else {
+            None
+        };
         for (name, value) in [
             ("commodity", text(self.sort.commodity)),
-            (
-                "from",
-                moment(self.from).filter(|_| self.has_time || self.to.is_some()),
-            ),
+            ("from", from),
             ("to", self.to.and_then(moment)),
             (
                 "date",
@@ -467,10 +473,7 @@ impl Reading {
             ),
             ("amount", number(self.amount)),
             ("unit", text(self.sort.unit)),
-            (
-                "direction",
-                text(direction).filter(|_| has_direction || direction != DRAWN),
-            ),
+            ("direction", direction),
             ("reading", self.counter.and_then(number)),
         ] {
             if let Some(value) = value {

@@ -137,10 +137,10 @@ impl Money {
         match self.amounts {
             Amounts::Together { amount, way } => {
                 let mut amount = read(amount)?;
-                let word = way
-                    .filter(|_| amount.way.is_none())
-                    .and_then(|way| cells.get(way))
-                    .unwrap_or_default();
+                let word = match way {
+                    Some(way) if amount.way.is_none() => cells.get(way).unwrap_or_default(),
+                    _ => "",
+                };
                 let known = self
                     .ways
                     .iter()

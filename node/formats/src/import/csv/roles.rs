@@ -189,11 +189,10 @@ impl Table<'_> {
     }
 
     fn mapped(&self, field: &str) -> Result<Option<usize>, ImportError> {
-        self.map
-            .column(field)
-            .filter(|_| self.map.has_column(field))
-            .map(|column| self.columns.mapped(column))
-            .transpose()
+        match self.map.column(field) {
+            Some(column) if self.map.has_column(field) => self.columns.mapped(column).map(Some),
+            _ => Ok(None),
+        }
     }
 
     /// Finds the date column. Statements without titles have the booking date before the value
@@ -213,7 +212,9 @@ impl Table<'_> {
         if let Some(date) = days.first().copied().or(titled).or(likely.first().copied()) {
             self.columns.assign(date, schema, "date");
         }
-        self.unsure.extend((!is_sure).then_some(Topic::Date));
+        if !is_sure {
+            self.unsure.insert(Topic::Date);
+        }
     }
 
     fn find_amounts(&mut self, schema: &Schema) -> Result<Option<Amounts>, ImportError> {
@@ -525,7 +526,8 @@ impl Table<'_> {
                 && !column.seen.are_accounts()
         });
         if let Some(titled) = titled
-            .filter(|_| self.map.column("counterparty").is_none() && !is_filled("counterparty"))
+            && self.map.column("counterparty").is_none()
+            && !is_filled("counterparty")
         {
             if let Some(empty) = self.columns.of("counterparty") {
                 self.columns.0[empty].name = None;
@@ -567,9 +569,9 @@ impl Table<'_> {
         };
         if let Some(longest) = texts.iter().copied().max_by_key(rank) {
             self.columns.assign(longest, schema, "description");
-            self.unsure.extend(
-                (self.columns.have_titles() && texts.len() > 1).then_some(Topic::Counterparty),
-            );
+            if self.columns.have_titles() && texts.len() > 1 {
+                self.unsure.insert(Topic::Counterparty);
+            }
         }
     }
 
@@ -594,17 +596,22 @@ impl Table<'_> {
                 .checked_sub(1)
                 .is_some_and(|before| self.takes(before))
         };
-        let guess = all()
-            .find(is_beside)
-            .or_else(|| all().find(is_constant))
-            .filter(|_| is_unsure)
-            .or(own);
+        let guess = if is_unsure {
+            all()
+                .find(is_beside)
+                .or_else(|| all().find(is_constant))
+                .or(own)
+        } else {
+            own
+        };
         if let Some(titled) = self.columns.of("currency") {
             self.columns.0[titled].name = None;
         }
         if let Some(guess) = guess {
             self.columns.assign(guess, schema, "currency");
         }
-        self.unsure.extend(is_unsure.then_some(Topic::Currency));
+        if is_unsure {
+            self.unsure.insert(Topic::Currency);
+        }
     }
 }

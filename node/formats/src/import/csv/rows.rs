@@ -118,15 +118,15 @@ impl Iterator for Rows<'_> {
         let blank = &self.text[start..end - row.len()];
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;
         let row = row.trim_end_matches('\n');
-        let Some(first_line) = row
-            .find('\n')
-            .filter(|_| !closes_its_quotes(row, self.separator))
-        else {
-            return Some(Row {
-                cells,
-                line,
-                open_quote: None,
-            });
+        let first_line = match row.find('\n') {
+            Some(length) if !closes_its_quotes(row, self.separator) => length,
+            _ => {
+                return Some(Row {
+                    cells,
+                    line,
+                    open_quote: None,
+                });
+            }
         };
         if self.restarts == UNCLOSED_QUOTES_MAX {
             let last_line = line + row.matches('\n').count() as u64;

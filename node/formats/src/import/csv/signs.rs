@@ -110,11 +110,10 @@ impl Table<'_> {
         // either way.
         let leans_out = spent > 0 && spent >= into.all() + bare.plus + usize::from(is_card);
         let shape = format!("{layout}/{}", if leans_out { "minus" } else { "plus" });
-        let earlier = self
-            .hints
-            .maps
-            .filter(|_| self.is_remembered)
-            .and_then(|maps| maps.of(&shape));
+        let earlier = match self.hints.maps {
+            Some(maps) if self.is_remembered => maps.of(&shape),
+            _ => None,
+        };
         if self.is_remembered && earlier.is_none() && !self.columns.have_titles() {
             self.unsure
                 .extend([Topic::Date, Topic::Counterparty, Topic::Amount]);

@@ -99,7 +99,9 @@ impl Above {
                     .get_or_insert_with(|| crate::import::budget::label(pair[1]));
             }
             let currency = measure(pair[1]).filter(|measure| is_currency(measure));
-            if let Some(currency) = currency.filter(|_| WORDS.columns.currency.contains(&label)) {
+            if let Some(currency) = currency
+                && WORDS.columns.currency.contains(&label)
+            {
                 self.currency.get_or_insert_with(|| currency.to_owned());
             }
         }
@@ -229,7 +231,9 @@ impl<'k> Table<'k> {
         guess: T,
     ) -> T {
         let said = key(&mut self.map);
-        self.unsure.extend(said.is_none().then_some(topic));
+        if said.is_none() {
+            self.unsure.insert(topic);
+        }
         *said.get_or_insert(guess)
     }
 
@@ -324,7 +328,9 @@ impl<'k> Table<'k> {
             .money
             .as_ref()
             .and_then(|money| money.of(columns, &row.cells));
-        if let Some(money) = self.money.as_ref().filter(|_| paid.is_none()) {
+        if let Some(money) = self.money.as_ref()
+            && paid.is_none()
+        {
             let written = money
                 .cells(&row.cells)
                 .max_by_key(|cell| cell.len())
@@ -368,7 +374,11 @@ impl<'k> Table<'k> {
         } else {
             told_by
         };
-        let given = self.identifier.filter(|_| sort.is_empty());
+        let given = if sort.is_empty() {
+            self.identifier
+        } else {
+            None
+        };
         let draft = RowDraft {
             line: row.line,
             paid,
@@ -414,7 +424,9 @@ impl<'k> Table<'k> {
             fields.iter().all(|(field, _)| field.as_str() != name)
         };
         let mut add = |name: &str, value: Option<Value>| {
-            if let Some(value) = value.filter(|_| lacks(fields, name)) {
+            if let Some(value) = value
+                && lacks(fields, name)
+            {
                 fields.push((field_name(name), value));
             }
         };
@@ -495,7 +507,9 @@ impl<'k> Table<'k> {
             .zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
-        parts.extend((!sort.is_empty()).then_some(("", sort)));
+        if !sort.is_empty() {
+            parts.push(("", sort));
+        }
         let mut content = Content::default();
         for (title, cell) in parts {
             content.part(title.as_bytes());

@@ -117,9 +117,10 @@ impl Understood {
     /// The same table with the question what it measures, if electricity was only assumed.
     #[must_use]
     pub fn doubting_the_supply(&self) -> Option<Self> {
-        let map = TableMap::parse(&self.map)
-            .ok()
-            .filter(|_| self.readings.iter().any(|sum| sum.assumed))?;
+        if !self.readings.iter().any(|sum| sum.assumed) {
+            return None;
+        }
+        let map = TableMap::parse(&self.map).ok()?;
         Some(Self {
             unsure: vec![Topic::Supply],
             map: map.to_text(&[Topic::Supply]),

@@ -80,13 +80,16 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
 }
 
 fn series_of(item: &ImportItem) -> Option<Series> {
+    if item.record.kind.as_str() != KIND {
+        return None;
+    }
     let field = |wanted: &str| {
         item.fields
             .iter()
             .find(|(name, _)| name.as_str() == wanted)
             .map(|(_, value)| value)
     };
-    Series::of_record(item.record.id.as_str(), field).filter(|_| item.record.kind.as_str() == KIND)
+    Series::of_record(item.record.id.as_str(), field)
 }
 
 impl Known {

@@ -204,11 +204,10 @@ impl Series {
                 .map(Value::to_string)
                 .filter(|text| text.len() <= LABEL_MAX_BYTES)
         };
-        let (Value::Scalar(Scalar::Bytes(samples)), measure) =
-            (field("samples")?, text("measure")?)
-        else {
+        let Value::Scalar(Scalar::Bytes(samples)) = field("samples")? else {
             return None;
         };
+        let measure = text("measure")?;
         let series = Self {
             measure: Measure::iter().find(|known| known.words()[0] == measure)?,
             day: Some(day_number(text("date")?.parse().ok()?)).filter(|day| DAYS.contains(day))?,

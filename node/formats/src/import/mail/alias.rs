@@ -52,7 +52,9 @@ fn split_name(shown: &str) -> (&str, Option<String>) {
         let (before, behind) = shown.rsplit_once(mark)?;
         let local = before.rsplit(is_apart).next()?;
         let host = behind.split(is_apart).next()?;
-        registered_domain(&host.to_lowercase()).filter(|_| !local.is_empty())?;
+        if local.is_empty() || registered_domain(&host.to_lowercase()).is_none() {
+            return None;
+        }
         let name = before[..before.len() - local.len()]
             .trim_end_matches(|letter| is_apart(letter) || letter == '-');
         Some((name, Some(format!("{local}@{host}"))))

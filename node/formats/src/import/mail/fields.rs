@@ -77,10 +77,8 @@ impl<'m> Fields<'m> {
     /// The undecoded value of a field that stands exactly once.
     pub(super) fn only(&self, name: &'static str) -> Option<String> {
         let mut values = self.raw(name);
-        values
-            .next()
-            .filter(|_| values.next().is_none())
-            .map(|(_, value)| value)
+        let (_, value) = values.next()?;
+        values.next().is_none().then_some(value)
     }
 
     /// The value of the topmost header of this name, for the parser.
@@ -115,14 +113,20 @@ impl<'m> Fields<'m> {
         };
         let (last, before) = list.as_list()?.split_last()?;
         let address = last.address()?.rsplit('<').next()?;
-        let names = before
+        if before.iter().any(|part| part.address().is_some()) {
+            return None;
+        }
+        let mut names: Vec<&str> = before
             .iter()
-            .map(|part| part.name().filter(|_| part.address().is_none()));
-        let mut names: Vec<&str> = names.collect::<Option<_>>()?;
+            .map(|part| part.name())
+            .collect::<Option<_>>()?;
         names.extend(last.name());
         let has_others = names[..before.len()].iter().any(|name| name.contains('@'))
             || last.address()?.matches('@').count() != 1;
-        Mailbox::new(address.trim(), &names.join(", ")).filter(|_| !has_others)
+        if has_others {
+            return None;
+        }
+        Mailbox::new(address.trim(), &names.join(", "))
     }
 
     /// When the author says that it was written.

@@ -110,10 +110,10 @@ pub fn key(name: &str) -> String {
 /// whole.
 #[must_use]
 pub fn label(sender: &str) -> &str {
-    sender
-        .split_once('.')
-        .filter(|_| !sender.contains('@'))
-        .map_or(sender, |(label, _)| label)
+    match sender.split_once('.') {
+        Some((label, _)) if !sender.contains('@') => label,
+        _ => sender,
+    }
 }
 
 /// Whether anybody can have a mailbox at this registered domain.

@@ -128,7 +128,9 @@ fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
     let mut word = "";
     let mut start = 0;
     for (at, _) in text.match_indices('/') {
-        if let Some(next) = word_at(&text[at..]).filter(|_| at >= start) {
+        if let Some(next) = word_at(&text[at..])
+            && at >= start
+        {
             parts.push((word, &text[start..at]));
             word = next;
             start = at + next.len() + 2;

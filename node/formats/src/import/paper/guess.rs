@@ -120,7 +120,7 @@ impl<'r> Sheet<'r> {
         let currency = values::currency_code(total.currency, &text);
         let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
         let date = self.date(is_month_first);
-        let subtype = self.subtype().filter(|_| !is_credit);
+        let subtype = if is_credit { None } else { self.subtype() };
         let mut references = self.references();
         let reference = references.next();
         let names_another = is_credit || subtype == Some(Subtype::Correction);
@@ -427,11 +427,11 @@ fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Opti
         .find(|pair| is_days(&pair[1].0))
         .and_then(|pair| reading.days_later(&pair[0].0));
     let until = first_day(line, is_month_first).or(days).or(reading.due)?;
-    let base = reading
-        .payable
-        .or(reading.amount)
-        .filter(|_| percent.millionths() <= Some(DISCOUNT_MAX_PERCENT * 1_000_000));
-    reading.add_discount(percent, base?, until)
+    let base = reading.payable.or(reading.amount)?;
+    if percent.millionths() > Some(DISCOUNT_MAX_PERCENT * 1_000_000) {
+        return None;
+    }
+    reading.add_discount(percent, base, until)
 }
 
 fn first_day(text: &str, is_month_first: bool) -> Option<Date> {

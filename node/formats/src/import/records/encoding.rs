@@ -222,7 +222,10 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
         };
         run == 2 * DIGEST_BYTES
     });
-    let end = last.filter(|_| !text.contains(GAP))? + 1;
+    let end = last? + 1;
+    if text.contains(GAP) {
+        return None;
+    }
     let start = end - 2 * DIGEST_BYTES;
     let mut digest = [0; DIGEST_BYTES];
     HEXLOWER

@@ -34,10 +34,10 @@ impl Records {
         }
         let check = |value: Value| {
             count += 1;
-            let value = value
-                .checked()
-                .ok()
-                .filter(|_| count <= FIELDS_PER_RECORD_MAX)?;
+            if count > FIELDS_PER_RECORD_MAX {
+                return None;
+            }
+            let value = value.checked().ok()?;
             if !budget.takes_value(&value) {
                 why = Stopped::Output;
                 return None;

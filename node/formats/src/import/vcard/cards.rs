@@ -97,13 +97,14 @@ impl<'b> Cards<'b> {
         let mut lines: Vec<Line<'b>> = Vec::new();
         let mut open: Option<Open> = None;
         let close = |lines: &mut Vec<Line<'b>>, open: &mut Option<Open>| {
-            let open = open
-                .take()
-                .filter(|_| lines.len() <= PROPERTIES_PER_CARD_MAX);
-            lines.extend(open.map(|open| Line {
-                number: open.number,
-                raw: &body[open.start..open.end],
-            }));
+            if let Some(open) = open.take()
+                && lines.len() <= PROPERTIES_PER_CARD_MAX
+            {
+                lines.push(Line {
+                    number: open.number,
+                    raw: &body[open.start..open.end],
+                });
+            }
         };
         while let Some((number, start, end)) = self.line() {
             let line = &body[start..end];

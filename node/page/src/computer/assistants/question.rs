@@ -171,7 +171,9 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
             Some((&sent, say("page-ask-nothing-ticked"))),
         );
     }
-    if let Some(end) = longer(&detail).filter(|_| sent.one("span") == "longer") {
+    if let Some(end) = longer(&detail)
+        && sent.one("span") == "longer"
+    {
         return once_more(&context, &detail, &sent, end, None);
     }
     let until = time_text::parse_rfc3339(sent.one("until"));

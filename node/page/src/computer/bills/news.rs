@@ -106,9 +106,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         } else {
             item
         };
-        items.extend(
-            (!bills.is_empty()).then(|| item.cause(bills.iter().map(|bill| bill.id()).join(" "))),
-        );
+        if !bills.is_empty() {
+            items.push(item.cause(bills.iter().map(|bill| bill.id()).join(" ")));
+        }
     }
     Ok(items)
 }
@@ -227,9 +227,10 @@ fn is_to_pay(bill: &Worded<'_>) -> bool {
 /// The days until its due day, unless it is sure that the user need not pay it.
 fn days_left(bill: &Worded<'_>) -> Option<i64> {
     let is_debited = bill.direct_debit && !bill.is_guessed("direct_debit");
-    let due = bill
-        .due_day()
-        .filter(|_| bill.state == BillState::Due && !is_debited)?;
+    if bill.state != BillState::Due || is_debited {
+        return None;
+    }
+    let due = bill.due_day()?;
     Some(days_between(bill.locale.day_ahead(0), due))
 }
 

@@ -125,7 +125,7 @@ fn tariff(tariff: &TariffJson) -> Markup {
             @let hours = if rate.is_by_meter() { &meter } else { &rate.hours };
             @let hours = Some(hours.as_str()).filter(|hours| *hours != "00:00-00:00" || rate.days.is_empty());
             @let when = rate.days.iter().filter_map(day).chain(hours).join(" ");
-            @let zone = tariff.zone.as_deref().filter(|_| !rate.is_by_meter());
+            @let zone = if rate.is_by_meter() { None } else { tariff.zone.as_deref() };
             @let when = buying::with_zone(lang(), when, zone);
             p { (msg!("wishes-price-rate", price = price(rate.kwh), when)) }
         }

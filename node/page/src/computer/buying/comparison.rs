@@ -176,8 +176,10 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
     let home = || path(&wish.intent);
     html! {
         @if let Some(choice) = wish.chosen() {
-            @if let Some(peer) = choice.peer.as_ref().filter(|_| choice.grant.is_some()) {
-                (link_line(company_path(peer), say_about("wishes-page-see-lent", peer)))
+            @if choice.grant.is_some() {
+                @if let Some(peer) = &choice.peer {
+                    (link_line(company_path(peer), say_about("wishes-page-see-lent", peer)))
+                }
             }
             @if wish.is_waiting() {
                 form.actions data-wait method="post" action=(context.to(home().word("cancel"))) {

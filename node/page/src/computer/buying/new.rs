@@ -139,7 +139,11 @@ fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
     let Some(from) = sent.some("from") else {
         return go(wish);
     };
-    let currency = sent.some("currency").filter(|_| sent.has("guessed"));
+    let currency = if sent.has("guessed") {
+        sent.some("currency")
+    } else {
+        None
+    };
     let next = wish
         .word("tariff")
         .with("current", "yes")

@@ -126,8 +126,12 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
 /// Takes the form of either step. `step` says which button was pressed.
 pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let is_public = sent.has("public");
-    let other = sent.some("other").filter(|_| !is_public);
-    let who = other.or(sent.some("who")).filter(|_| !is_public);
+    let other = if is_public { None } else { sent.some("other") };
+    let who = if is_public {
+        None
+    } else {
+        other.or(sent.some("who"))
+    };
     let mistake = match sent.one("step") {
         "change" => None,
         _ if !is_public && who.is_none() => Some(Mistake::at("other", "wishes-page-from-wrong")),
@@ -275,9 +279,13 @@ fn leaving(preview: &WishPreviewJson) -> Markup {
         }
         section.note {
             (subheading("page-ask-cannot-undo"))
-            @if preview.to.is_none() { (paragraph("wishes-market-sees")) }
-            @if let Some(to) = preview.to.as_deref().filter(|_| !preview.published_at.is_empty()) {
-                p { (msg!("wishes-also-published", peer = to, markets = &preview.published_at.join(", "))) }
+            @if let Some(to) = preview.to.as_deref() {
+                @if !preview.published_at.is_empty() {
+                    @let markets = preview.published_at.join(", ");
+                    p { (msg!("wishes-also-published", peer = to, markets = &markets)) }
+                }
+            } @else {
+                (paragraph("wishes-market-sees"))
             }
             (paragraph("wishes-page-stays-read"))
         }

@@ -24,11 +24,10 @@ pub async fn section(
     comparison: &ComparisonJson,
 ) -> Result<Markup, PageError> {
     let wish = &comparison.wish;
-    let Some((choice, switch)) = wish
-        .chosen()
-        .zip(wish.switch.as_ref())
-        .filter(|_| !wish.is_waiting())
-    else {
+    if wish.is_waiting() {
+        return Ok(Markup::default());
+    }
+    let Some((choice, switch)) = wish.chosen().zip(wish.switch.as_ref()) else {
         return Ok(Markup::default());
     };
     let contracts = context.call(ShowInsights::new()).await?.contracts;
@@ -68,12 +67,12 @@ pub async fn section(
                                 }
                             }
                         }
-                        @if old.is_some() {
+                        @if let Some(old) = old {
                             li.ahead {
                                 div.tight {
                                     (bold_line("wishes-switch-end-old"))
                                     (which)
-                                    @if let Some(old) = old.filter(|_| !is_cancelled) {
+                                    @if !is_cancelled {
                                         p {
                                             @if !is_confirmed { (say("wishes-switch-wait")) " " }
                                             (say(how_it_ends(wish, choice, old)))

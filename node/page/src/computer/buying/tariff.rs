@@ -175,10 +175,11 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     if monthly.is_none() && kwh.is_none() && once.is_none() {
         return Err(Mistake::at("monthly", "wishes-page-price-wrong"));
     }
-    let zone = sent
-        .some("zone")
-        .map(str::to_owned)
-        .filter(|_| !rates.is_empty());
+    let zone = if rates.is_empty() {
+        None
+    } else {
+        sent.some("zone").map(str::to_owned)
+    };
     let price = Price {
         currency: typed_currency(sent)?,
         once,

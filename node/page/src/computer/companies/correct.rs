@@ -97,9 +97,12 @@ fn category_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
 
 fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
     // A contract with a price has this button in its own row.
-    let Some(paid) = one.bank.as_ref().filter(|_| one.guess.contracts.is_empty()) else {
+    let Some(paid) = one.bank.as_ref() else {
         return html! {};
     };
+    if !one.guess.contracts.is_empty() {
+        return html! {};
+    }
     let is_said = one
         .corrections
         .iter()
@@ -174,12 +177,12 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
 /// Renders the payee and the category of the record at `path`, with their control. It is empty for
 /// other records.
 pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageError> {
-    let Some(id) = path
-        .strip_prefix("transaction/")
-        .filter(|_| !context.is_company())
-    else {
+    let Some(id) = path.strip_prefix("transaction/") else {
         return Ok(html! {});
     };
+    if context.is_company() {
+        return Ok(html! {});
+    }
     let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else {
         return Ok(html! {});
     };

@@ -16,10 +16,9 @@ async fn value_then(
     hold: &HoldJson,
     mine: &[FieldJson],
 ) -> Result<(String, bool), PageError> {
-    if let Some(mail) = one
-        .mail
-        .first()
-        .filter(|_| hold.by == KnownBy::Mail && hold.what == "email")
+    if let Some(mail) = one.mail.first()
+        && hold.by == KnownBy::Mail
+        && hold.what == "email"
     {
         return Ok((mail.to.clone(), false));
     }

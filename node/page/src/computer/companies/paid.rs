@@ -52,8 +52,13 @@ pub async fn section(
     let all: u64 = paid.totals.iter().map(|total| total.count).sum();
     let regular: u64 = contracts.iter().map(|contract| contract.count).sum();
     let payments = Url::new("/payments").with("company", id);
+    let first_year = if all > 0 {
+        sums.iter().map(year).min()
+    } else {
+        None
+    };
     Ok(html! {
-        @if let Some(year) = sums.iter().map(year).min().filter(|_| all > 0) {
+        @if let Some(year) = first_year {
             section.part #paid {
                 h2 { (msg!("insights-charged", name, amount, year)) }
                 @if (1..all).contains(&regular) { p { (msg!("insights-among-others", regular, all)) } }

@@ -89,11 +89,10 @@ fn request(request: &DueRequestJson) -> Item {
 
 /// Names the customers because of whom a file has to be deleted.
 pub fn why_to_delete(download: &DownloadJson) -> Markup {
-    let people = download
-        .delete_for
-        .iter()
-        .map(link)
-        .chain(download.more.then(|| say("customers-more")));
+    let mut people = Vec::from_iter(download.delete_for.iter().map(link));
+    if download.more {
+        people.push(say("customers-more"));
+    }
     say(msg!(
         "downloads-why",
         day = locale().day(&download.at),

@@ -156,7 +156,11 @@ fn outlook(contract: &ContractJson) -> Markup {
         _ => "contracts-next",
     };
     let amount = locale().money(contract.yearly(&contract.value), &contract.unit);
-    let rise = rise(&locale(), contract).filter(|_| rose_within(&locale(), contract, RISE_DAYS));
+    let rise = if rose_within(&locale(), contract, RISE_DAYS) {
+        rise(&locale(), contract)
+    } else {
+        None
+    };
     html! {
         p {
             (msg!(next, day = date(&contract.to)))

@@ -73,9 +73,11 @@ fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         by = by.word(),
         when = period.words(&locale())
     );
-    let so_far = period
-        .so_far(&locale(), series.group, &amount)
-        .filter(|_| series.group == "steps");
+    let so_far = if series.group == "steps" {
+        period.so_far(&locale(), series.group, &amount)
+    } else {
+        None
+    };
     html! {
         h2 { (so_far.unwrap_or_else(|| say_text(title))) }
         (readings::chart(series, by))

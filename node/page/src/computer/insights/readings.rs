@@ -24,9 +24,12 @@ fn screen_of(kind: &str) -> Option<&'static str> {
 
 /// Leads from the list of a kind to its charts, unless a page of the list was asked for.
 pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), PageError> {
-    let Some(screen) = screen_of(kind).filter(|_| !context.query.has("skip")) else {
+    let Some(screen) = screen_of(kind) else {
         return Ok(());
     };
+    if context.query.has("skip") {
+        return Ok(());
+    }
     context
         .said
         .iter()

@@ -323,11 +323,10 @@ impl Spending {
             .iter()
             .sorted_by_key(|(_, amounts)| Reverse(*amounts))
             .collect_vec();
-        let most = groups
-            .first()
-            .filter(|_| groups.len() > 1)
-            .and_then(|(_, amounts)| amounts[0])
-            .unwrap_or_default();
+        let most = match groups.first() {
+            Some((_, amounts)) if groups.len() > 1 => amounts[0].unwrap_or_default(),
+            _ => Decimal::ZERO,
+        };
         let rows = groups.iter().map(|(group, amounts)| {
             let periods = [self.view.chosen, self.view.beside];
             let links = periods.map(|period| period.payments(unit).with("category", group));

@@ -104,7 +104,7 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         None
     };
     let is_too_old = peer.as_ref().is_some_and(|peer| peer.needs_letters);
-    let peer = peer.filter(|_| !is_too_old);
+    let peer = if is_too_old { None } else { peer };
     let addressee = company.map_or(who, |known| {
         known.relationship.as_ref().unwrap_or(&known.id)
     });
@@ -213,7 +213,8 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
     let former = find_draft(context, sent.one("draft")).await?;
     let paths = match &former {
         Some(former) if former.right == right => texts(&former.paths),
-        _ => Vec::from_iter(sent.some("path").filter(|_| right == RightWord::Rectify)),
+        _ if right == RightWord::Rectify => Vec::from_iter(sent.some("path")),
+        _ => Vec::new(),
     };
     let law: Option<Law> = sent.some("law").map(chosen).transpose()?;
     let new = new_letter(&addressee, right, sent)

@@ -101,20 +101,23 @@ pub fn correction(view: &LetterJson) -> Url {
 /// Says that the letter was refused, came back or may have left, and what the user can do about it.
 pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let to = view
-        .outgoing
-        .as_ref()
-        .map(|outgoing| &outgoing.to)
-        .filter(|_| !proceeding.is_in_doubt());
-    let refused = to.filter(|to| proceeding.outcome_at(to) == Some(MailingOutcome::Refused));
+    let to = view.outgoing.as_ref().map(|outgoing| &outgoing.to);
+    let refused = to.filter(|to| {
+        !proceeding.is_in_doubt() && proceeding.outcome_at(to) == Some(MailingOutcome::Refused)
+    });
     let refused = refused.map(|address| say_text(msg!("letter-mail-refused", address)));
     let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else {
         return html! {};
     };
+    let in_doubt = if proceeding.is_in_doubt() {
+        proceeding.mishap()
+    } else {
+        None
+    };
     html! {
         div.note.bad.unprinted {
             p { (note) }
-            @if let Some(mailing) = proceeding.mishap().filter(|_| proceeding.is_in_doubt()) {
+            @if let Some(mailing) = in_doubt {
                 (context.actions_form(below(view, "step"), html! {
                     (hidden_field("by", "email"))
                     (hidden_field("on", String::from(mailing.day())))

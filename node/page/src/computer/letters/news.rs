@@ -141,10 +141,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
             return Some(item.notice(title, "letter-next-send"));
         }
-        let advice = letter
-            .filter(|_| is_late || next.what != NextStep::Remind)
-            .and_then(|letter| wording::advice(letter, lang()));
-        let line = match (mail.filter(|_| next.what == NextStep::Remind), advice) {
+        let is_reminder = next.what == NextStep::Remind;
+        let advice = match letter {
+            Some(letter) if is_late || !is_reminder => wording::advice(letter, lang()),
+            _ => None,
+        };
+        let mail = if is_reminder { mail } else { None };
+        let line = match (mail, advice) {
             (None, None) => say_text("page-notice-no-answer"),
             (mail, advice) => mail.map(say_text).into_iter().chain(advice).join(" "),
         };
@@ -178,7 +181,11 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         } else {
             is_replied_to.then_some("letter-news-replied")
         };
-        let own = item(request, mail).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        let own = if unsent.len() < 2 || !is_unsent(request) {
+            item(request, mail)
+        } else {
+            None
+        };
         let lost = request.letter.as_ref().and_then(lost_reply_news);
         // A reply takes the place of a far deadline. A near or late one stays in sight whatever
         // mail comes.

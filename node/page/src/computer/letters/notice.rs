@@ -163,9 +163,11 @@ async fn cancel(
     let rule = contracts::rule(&notice);
     let instead = contracts::instead(&notice);
     let is_paper = contracts::paper_ways(&notice).is_some();
-    let peer = match company.peer.as_deref().filter(|_| !is_paper) {
-        Some(peer) => Some(context.peer(peer).await?).filter(|peer| !peer.needs_letters),
-        None => None,
+    let peer = match company.peer.as_deref() {
+        Some(peer) if !is_paper => {
+            Some(context.peer(peer).await?).filter(|peer| !peer.needs_letters)
+        }
+        _ => None,
     };
     let ends = |by| {
         let day = contracts::last_day(&notice, known.today, Some(by))?;
@@ -338,13 +340,14 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
         // The form for a tenancy has no field for it.
         noted.contract_email = (!email.is_empty() || !kind.is_tenancy()).then_some(email);
     }
-    let company = context
-        .try_call(noted.number(sent.some("number").filter(|_| !kind.is_tenancy())))
-        .await?
-        .who;
-    if let Some(peer) = known
-        .and_then(|known| known.relationship)
-        .filter(|_| sent.one("do") == "send")
+    let noted_number = if kind.is_tenancy() {
+        None
+    } else {
+        sent.some("number")
+    };
+    let company = context.try_call(noted.number(noted_number)).await?.who;
+    if let Some(peer) = known.and_then(|known| known.relationship)
+        && sent.one("do") == "send"
     {
         return context
             .try_call(RequestRight::new(peer, RightWord::Cancel).text(number))

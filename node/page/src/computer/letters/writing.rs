@@ -103,8 +103,9 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
     let asked = step_of(&id, &sent).dry_run(true);
     let home = path(&id);
     let draft = context.call_or_back(&asked, &home).await?;
-    let Some(view) = draft.request.letter.filter(|_| asked.what.is_letter()) else {
-        return Ok(nothing_there(context).await);
+    let view = match draft.request.letter {
+        Some(view) if asked.what.is_letter() => view,
+        _ => return Ok(nothing_there(context).await),
     };
     let place = view.proceeding.newest();
     if let Some(format) = sent.some("format") {
@@ -198,11 +199,11 @@ fn screen(
 /// Renders what the user must know before the letter goes out.
 fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
     let lang = lang();
-    let notice = view
-        .proceeding
-        .notice
-        .as_ref()
-        .filter(|_| step.what == StepKind::Request);
+    let notice = if step.what == StepKind::Request {
+        view.proceeding.notice.as_ref()
+    } else {
+        None
+    };
     html! {
         @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
         @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }

@@ -129,7 +129,9 @@ impl Entry {
         self.typed.sort_by_cached_key(|typed| {
             place(&said.keys, key(&typed.text("name").unwrap_or_default()))
         });
-        if let Some(peer) = self.peers.first().filter(|_| self.keys.is_empty()) {
+        if let Some(peer) = self.peers.first()
+            && self.keys.is_empty()
+        {
             self.name.clone_from(&peer.peer);
         }
     }

@@ -175,7 +175,11 @@ proptest! {
         let mut twin = home(kind);
         for (file, removes) in turns {
             let mut items = file.get(&files).clone();
-            items.iter_mut().filter(|_| !is_companys).for_each(|item| item.about = None);
+            if !is_companys {
+                for item in &mut items {
+                    item.about = None;
+                }
+            }
             let page = planned(&mut ours, &items, false);
             let same = page.items.clone();
             let source = page.source.clone();
@@ -185,8 +189,11 @@ proptest! {
             prop_assert_eq!((one.counts, one.stay_removed), (other.counts, other.stay_removed));
             prop_assert_eq!(one.brought, other.brought);
             prop_assert_eq!(rows(&mut ours), rows(&mut twin));
-            for home in [&mut ours, &mut twin].into_iter().filter(|_| removes) {
-                let _ = home.does(command::Remove { path: items[0].record.to_string().parse().unwrap() });
+            if removes {
+                for home in [&mut ours, &mut twin] {
+                    let path = items[0].record.to_string().parse().unwrap();
+                    let _ = home.does(command::Remove { path });
+                }
             }
         }
     }

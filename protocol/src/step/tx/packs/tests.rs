@@ -194,7 +194,9 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
         let at = home.0.0.keys().nth(place.into()).unwrap().clone();
         let mut stored = home.0.0.remove(&at).unwrap();
         stored[100] ^= 1;
-        home.0.0.extend((!is_lost).then_some((at, stored)));
+        if !is_lost {
+            home.0.0.insert(at, stored);
+        }
         home.step(|tx| {
             let inside = key(0, place * 5 + 2);
             let outside = key(0, (place * 5 + 7) % 40);

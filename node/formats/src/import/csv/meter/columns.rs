@@ -201,9 +201,11 @@ impl Table<'_> {
     fn quantities(&mut self, times: &Times) -> (Vec<Quantity>, Vec<usize>) {
         let columns = &self.columns;
         let words = &WORDS.meters;
-        let said = columns
-            .of("amount")
-            .filter(|_| self.map.has_column("amount"));
+        let said = if self.map.has_column("amount") {
+            columns.of("amount")
+        } else {
+            None
+        };
         let may_be = |index: &usize| {
             let column = &columns.0[*index];
             let is_money =
@@ -311,8 +313,9 @@ impl Table<'_> {
         // not known.
         let lacks_use =
             !uncounted.is_empty() && quantities.iter().all(|one| !one.sort.mark().is_empty());
-        self.unsure
-            .extend(((is_unsure || lacks_use) && said.is_none()).then_some(Topic::Amount));
+        if (is_unsure || lacks_use) && said.is_none() {
+            self.unsure.insert(Topic::Amount);
+        }
         (quantities, uncounted)
     }
 }

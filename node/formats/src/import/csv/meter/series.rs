@@ -138,7 +138,10 @@ impl Table<'_> {
         });
         let is_answered =
             self.map.out.is_some() || self.map.column("direction").is_some() && said.is_none();
-        if let Some(column) = column.filter(|_| unexplained * 10 > count && !is_answered) {
+        if let Some(column) = column
+            && unexplained * 10 > count
+            && !is_answered
+        {
             let values = self.columns.0[column].seen.values();
             let used = values
                 .iter()
@@ -171,8 +174,9 @@ fn counts(series: &[Reading]) -> Counts {
         .sorted()
         .collect_vec();
     let falls = steps.iter().filter(|step| **step < Decimal::ZERO).count();
-    let (Some(&&usual), first) = (rises.get(rises.len() / 2), &series[0]) else {
-        return if series[0].may_be_counter && steps.is_empty() {
+    let first = &series[0];
+    let Some(&&usual) = rises.get(rises.len() / 2) else {
+        return if first.may_be_counter && steps.is_empty() {
             Counts::Maybe
         } else {
             Counts::No

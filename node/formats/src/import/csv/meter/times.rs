@@ -136,15 +136,18 @@ impl Times {
             .filter(|said| !is_time(said))
             .or(best)
             .or(end_days.first().copied())?;
+        let needs_clock = !has_hours(&day)
+            || table
+                .sample
+                .iter()
+                .all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")));
         let start = When {
             day,
-            clock: clocks.first().copied().filter(|_| {
-                !has_hours(&day)
-                    || table
-                        .sample
-                        .iter()
-                        .all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")))
-            }),
+            clock: if needs_clock {
+                clocks.first().copied()
+            } else {
+                None
+            },
         };
         let end = When {
             day: end_days.first().copied().unwrap_or(day),
@@ -165,14 +168,17 @@ impl Times {
                 .split('_')
                 .any(|word| ["utc", "gmt"].contains(&word))
         };
-        let zone = table
-            .hints
-            .zone
-            .filter(|_| !is_utc(&columns.0[day]))
-            .and_then(time_text::zone);
+        let zone = match table.hints.zone {
+            Some(name) if !is_utc(&columns.0[day]) => time_text::zone(name),
+            _ => None,
+        };
         let times = Self {
             start: if lacks_start { end } else { start },
-            end: Some(end).filter(|_| has_end && !lacks_start),
+            end: if has_end && !lacks_start {
+                Some(end)
+            } else {
+                None
+            },
             is_start_the_end: lacks_start,
             first_hour: counts_from_one.into(),
             zone: zone.unwrap_or(TimeZone::UTC),
@@ -241,9 +247,8 @@ impl Times {
         let exact = instant(cell)
             .and_then(|at| at.to_string().parse().ok())
             .or_else(|| cell.parse().ok());
-        if let Some(from) = exact
-            .or_else(|| unix_time(cell))
-            .filter(|_| when.clock.is_none())
+        if let Some(from) = exact.or_else(|| unix_time(cell))
+            && when.clock.is_none()
         {
             // A table's own column of days decides, whatever the person's clock showed then.
             let day = columns

@@ -67,9 +67,11 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
             )
         }) && billed(sentence).is_some()
     };
-    let hers = sentences(&text)
-        .find(is_hers)
-        .filter(|_| !has(subject, ADVERTISING));
+    let hers = if has(subject, ADVERTISING) {
+        None
+    } else {
+        sentences(&text).find(is_hers)
+    };
     let Some(category) = category(subject).or(hers.as_ref().map(|_| Category::Bill)) else {
         return Reading::default();
     };
@@ -167,9 +169,9 @@ fn prices(text: &str) -> Vec<Money> {
 }
 
 fn category(subject: &str) -> Option<Category> {
-    let roles = labels::find(subject)
-        .into_iter()
-        .filter(|_| !has(subject, ADVERTISING));
+    if has(subject, ADVERTISING) {
+        return None;
+    }
     let category = |(role, place): (Role, std::ops::Range<usize>)| match role {
         Role::CreditNote
             if !subject[place.clone()].eq_ignore_ascii_case("avoir") || has(subject, "votre") =>
@@ -183,7 +185,7 @@ fn category(subject: &str) -> Option<Category> {
         Role::Left => Some(Category::Bill),
         _ => None,
     };
-    roles.filter_map(category).next()
+    labels::find(subject).into_iter().find_map(category)
 }
 
 fn is_about_a_price(subject: &str) -> bool {
@@ -218,11 +220,10 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
             };
             // In "up by €3 to €22.99" the small amount is the difference.
             let is_difference = size(&former).map(|size| size.saturating_mul(2)) < size(&new);
-            let before = new
-                .amount
-                .plus(former.amount.negated())
-                .filter(|_| is_difference)
-                .unwrap_or(former.amount);
+            let before = match new.amount.plus(former.amount.negated()) {
+                Some(before) if is_difference => before,
+                _ => former.amount,
+            };
             (size(&new) > size(&former)).then_some((
                 Some(Money {
                     amount: before,
@@ -235,7 +236,7 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
         Some((amounts, sentence)) => {
             let is_difference = has(sentence, "by um met more plus")
                 || has(sentence, "augment* hausse") && !sentence.contains("à ");
-            (None, Some(amounts[0]).filter(|_| !is_difference))
+            (None, (!is_difference).then_some(amounts[0]))
         }
         None => (None, None),
     };
@@ -305,11 +306,7 @@ fn has_role(text: &str, role: Role) -> bool {
 /// A link in a mail about money is what a fraudster wants her to follow.
 fn without_links(text: &str) -> String {
     let is_link = |word: &&str| {
-        let host = word
-            .split('/')
-            .next()
-            .filter(|_| word.contains('/'))
-            .unwrap_or_default();
+        let host = word.split_once('/').map_or("", |(host, _)| host);
         word.contains("://")
             || word.contains("www.")
             || host

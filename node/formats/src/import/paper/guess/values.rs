@@ -175,7 +175,10 @@ pub(super) fn days(text: &str) -> Vec<Day> {
 }
 
 fn small(number: &str) -> Option<u8> {
-    number.parse().ok().filter(|_| number.len() <= 2)
+    if number.len() > 2 {
+        return None;
+    }
+    number.parse().ok()
 }
 
 fn date(year: &str, month: u8, day: u8) -> Option<Date> {
