@@ -91,6 +91,7 @@ impl BackupSealer {
             "a part of {} bytes",
             plaintext.len()
         );
+
         let aad = part_aad(&self.id, self.next, place);
         self.next += 1;
         let mut part = seal_behind(
@@ -121,6 +122,7 @@ impl BackupHeader {
         if !bytes.starts_with(MAGIC) {
             return Err(BackupError::NoBackup);
         }
+
         let bytes = bytes
             .first_chunk::<BACKUP_HEADER_BYTES>()
             .ok_or(BackupError::Damaged)?;
@@ -128,10 +130,12 @@ impl BackupHeader {
         if !ct_eq(&sha256(&[said]), hash) {
             return Err(BackupError::Damaged);
         }
+
         let version = u16::from_le_bytes([said[8], said[9]]);
         if version > VERSION {
             return Err(BackupError::Newer { version });
         }
+
         let sealed = said[26..].first_chunk().ok_or(BackupError::Damaged)?;
         let id = said[10..].first_chunk().ok_or(BackupError::Damaged)?;
         Ok(BackupHeader {
@@ -252,6 +256,7 @@ mod tests {
             opened(&header, &parts).unwrap(),
             [&b"one"[..], b"two", b"three"]
         );
+
         let picked = |places: &[usize]| {
             places
                 .iter()
@@ -273,6 +278,7 @@ mod tests {
                 "{places:?}"
             );
         }
+
         let (other_header, others) = made(3, &[b"one", b"two", b"three"]);
         assert_eq!(opened(&other_header, &parts), Err(OpenError));
         assert_eq!(

@@ -71,6 +71,7 @@ mod tests {
             mine = next;
             theirs = their_next;
         }
+
         seen.sort_unstable();
         seen.dedup();
         assert_eq!(seen.len(), 300);
@@ -86,6 +87,7 @@ mod tests {
         for there in [keys(&LOG, 6), keys(&[2; 16], 5)] {
             assert!(here.iter().zip(there).all(|(a, b)| *a != b));
         }
+
         let chain = ChainValue::from_bytes([7; 32]);
         assert_eq!(*chain.duplicate().to_bytes(), *chain.to_bytes());
         assert_eq!(format!("{chain:?}"), "ChainValue(..)");

@@ -176,6 +176,7 @@ mod tests {
                 .verify(DOMAIN, b"header", &signature),
             Err(BadSignature)
         );
+
         for bit in 0..512 {
             let mut broken = signature;
             broken[bit / 8] ^= 1 << (bit % 8);
@@ -195,6 +196,7 @@ mod tests {
             SigningIdentity::from_bytes(&signer.to_bytes()).public(),
             signer.public()
         );
+
         let agreement = AgreementIdentity::random(&mut rng);
         assert_eq!(
             AgreementIdentity::from_bytes(&agreement.to_bytes()).public(),
@@ -216,6 +218,7 @@ mod tests {
             key.verify(DOMAIN, b"anything", &signature),
             Err(BadSignature)
         );
+
         let dalek = VerifyingKey::from_bytes(&neutral).unwrap();
         let lax = ed25519_dalek::Verifier::verify(
             &dalek,
@@ -237,6 +240,7 @@ mod tests {
             a.dh(&b.public()).unwrap().expose(),
             b.dh(&a.public()).unwrap().expose()
         );
+
         let mut one = [0; 32];
         one[0] = 1;
         for small in [[0; 32], one] {
@@ -318,6 +322,7 @@ mod tests {
             key.verify_signed(&[0x72], &signature.try_into().unwrap()),
             Ok(())
         );
+
         // RFC 7748, 6.1.
         let alice = bytes("77076d0a7318a57d3c16c17251b26645df4c2f87ebc0992ab177fba51db92c2a");
         let bob_public = bytes("de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f");

@@ -176,6 +176,7 @@ mod tests {
                     assert!(test.result.must_fail());
                     continue;
                 }
+
                 let mut out = vec![0; test.size];
                 hkdf(&test.salt, &[&test.ikm], &[&test.info], &mut out);
                 assert_eq!(

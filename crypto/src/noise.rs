@@ -91,6 +91,7 @@ impl Handshake {
                 .remote_public_key(theirs)
                 .map_err(|_| HandshakeError)?;
         }
+
         let state = match turn {
             Turn::First => builder.build_initiator(),
             Turn::Second => builder.build_responder(),
@@ -129,6 +130,7 @@ impl Handshake {
         if !self.0.is_handshake_finished() {
             return Err(HandshakeError);
         }
+
         let hash = self
             .0
             .get_handshake_hash()
@@ -320,6 +322,7 @@ mod tests {
             })
         };
         let remote = &vector.init_remote_static;
+
         let mut first = side(
             &vector.init_static,
             &vector.init_ephemeral,
@@ -333,6 +336,7 @@ mod tests {
             remote,
             Turn::Second,
         );
+
         for (index, message) in vector.messages[..2].iter().enumerate() {
             let (writer, reader) = if index == 0 {
                 (&mut first, &mut second)
@@ -343,6 +347,7 @@ mod tests {
             assert_eq!(written, unhex(&message.ciphertext));
             assert_eq!(*reader.read(&written).unwrap(), unhex(&message.payload));
         }
+
         let first = first.finish().unwrap();
         let second = second.finish().unwrap();
         assert_eq!(first.hash.as_slice(), unhex(&vector.handshake_hash));

@@ -55,11 +55,13 @@ impl Phrase {
         if text.len() > PHRASE_TEXT_MAX_BYTES {
             return Err(PhraseError::TooLong);
         }
+
         let text = Zeroizing::new(text.to_ascii_lowercase());
         let found = text.split_whitespace().count();
         if found != WORDS {
             return Err(PhraseError::WordCount { found });
         }
+
         let unknown = text
             .split_whitespace()
             .position(|word| Language::English.find_word(word).is_none());
@@ -68,6 +70,7 @@ impl Phrase {
                 position: index + 1,
             });
         }
+
         let mnemonic = Mnemonic::parse_in_normalized(Language::English, &text)
             .map_err(|_| PhraseError::Checksum)?;
         let (mut entropy, length) = mnemonic.to_entropy_array();
@@ -145,12 +148,14 @@ mod tests {
             Phrase::parse("").err(),
             Some(PhraseError::WordCount { found: 0 })
         );
+
         let mut mistyped = words;
         mistyped[6] = "recieve";
         assert_eq!(
             refused(&mistyped),
             Some(PhraseError::UnknownWord { position: 7 })
         );
+
         let mut swapped = words;
         swapped.swap(0, 1);
         assert_ne!(words[0], words[1]);

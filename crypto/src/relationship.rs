@@ -206,6 +206,7 @@ mod tests {
         };
         let base = resumed(1, 2, 3, b"logs");
         assert_eq!(base, resumed(1, 2, 3, b"logs"));
+
         let others = [
             resumed(9, 2, 3, b"logs"),
             resumed(1, 9, 3, b"logs"),
@@ -235,6 +236,7 @@ mod tests {
             *keys.chain_of(Role::Scanner).to_bytes(),
             *keys.chain_scanner.to_bytes()
         );
+
         for role in [Role::Inviter, Role::Scanner] {
             assert_eq!(role.other().other(), role);
         }

@@ -316,6 +316,7 @@ impl SealedKey {
         if version_and_suite[0] != VERSION {
             return Err(OpenError);
         }
+
         let suite = Suite::from_number(u16::from_le_bytes([
             version_and_suite[1],
             version_and_suite[2],
@@ -325,6 +326,7 @@ impl SealedKey {
         if !ct_eq(&expected, commitment) {
             return Err(OpenError);
         }
+
         Ok(SealedKey {
             header,
             suite,
@@ -534,6 +536,7 @@ fn open_chunks(
         if encrypted.is_empty() {
             return Err(OpenError);
         }
+
         let start = body.len();
         body.extend_from_slice(encrypted);
         decrypt(
@@ -544,6 +547,7 @@ fn open_chunks(
             tag,
         )?;
     }
+
     // The encoding is canonical: a body that fits one chunk is never split.
     if body.len() <= SEAL_CHUNK_BYTES {
         return Err(OpenError);
@@ -577,6 +581,7 @@ fn without_padding(
     if rest[length..].iter().any(|byte| *byte != 0) {
         return Err(OpenError);
     }
+
     body.copy_within(LENGTH_BYTES..LENGTH_BYTES + length, 0);
     body.truncate(length);
     Ok(body)

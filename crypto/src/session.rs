@@ -97,6 +97,7 @@ pub fn answer(
     if first.len() != FIRST_MESSAGE_BYTES || payload.len() > SESSION_PAYLOAD_MAX_BYTES {
         return Err(HandshakeError);
     }
+
     let mut handshake = Handshake::new(
         PATTERN,
         Turn::Second,
@@ -211,6 +212,7 @@ impl ReplayWindow {
         let Some(after) = counter.checked_add(1) else {
             return false;
         };
+
         if after > self.end {
             for skipped in self.end.max(after.saturating_sub(REPLAY_WINDOW_MESSAGES))..counter {
                 self.forget(skipped);
@@ -219,9 +221,11 @@ impl ReplayWindow {
             self.mark(counter);
             return true;
         }
+
         if self.end - counter > REPLAY_WINDOW_MESSAGES || self.is_marked(counter) {
             return false;
         }
+
         self.mark(counter);
         true
     }
@@ -312,6 +316,7 @@ mod tests {
         let mut world = World::seeded(1);
         let (phone, shop) = world.session();
         assert_eq!(phone.hash(), shop.hash());
+
         let mut rng = SeededRng::new(2);
         for (from, to) in [(&phone, &shop), (&shop, &phone)] {
             let sealed = from.seal_message(3, MessageKind::Request, b"sync", &mut rng);
@@ -392,17 +397,20 @@ mod tests {
             world.answer(b"another", &first, b"").err(),
             Some(HandshakeError)
         );
+
         let psk = std::mem::replace(&mut world.psk, SecretKey::from_bytes([9; 32]));
         assert_eq!(
             world.answer(b"prologue", &first, b"").err(),
             Some(HandshakeError)
         );
+
         world.psk = psk;
         let phone = std::mem::replace(&mut world.phone, AgreementIdentity::from_bytes(&[9; 32]));
         assert_eq!(
             world.answer(b"prologue", &first, b"").err(),
             Some(HandshakeError)
         );
+
         world.phone = phone;
         world.shop = AgreementIdentity::from_bytes(&[9; 32]);
         assert_eq!(
@@ -430,6 +438,7 @@ mod tests {
         let mut world = World::seeded(6);
         let (_, first) = world.start(b"prologue");
         assert_eq!(first.len(), FIRST_MESSAGE_BYTES);
+
         for byte in 0..first.len() {
             let mut broken = first.clone();
             broken[byte] ^= 0x40;
@@ -455,6 +464,7 @@ mod tests {
                 .err(),
             Some(HandshakeError)
         );
+
         let length = world.answer(b"prologue", &first, b"hello").unwrap().0.len();
         for byte in 0..length {
             let (initiator, first) = world.start(b"prologue");

@@ -196,6 +196,7 @@ impl Vault {
         if slot.previous.is_some() {
             return Err(RotationUnderWay { bucket });
         }
+
         let generation = slot
             .generation
             .checked_add(1)
@@ -284,6 +285,7 @@ impl Vault {
                 ),
             },
         };
+
         let root_slot = seal(
             &self.root.slot_key(),
             Domain::VaultSlot,
@@ -293,6 +295,7 @@ impl Vault {
             rng,
         );
         let aad = file::content_aad(self.protection());
+
         let content = seal(
             &self.vault_key,
             Domain::VaultContent,
@@ -301,6 +304,7 @@ impl Vault {
             Padding::None,
             rng,
         );
+
         VaultFile {
             open_slot,
             root_slot,
@@ -370,6 +374,7 @@ impl LockedVault {
         )
         .map_err(|OpenError| UnlockError::Damaged)?;
         let content = file::decode_content(&content).map_err(|_| UnlockError::Damaged)?;
+
         let passphrase = match (&self.0.open_slot, content.passphrase_key) {
             (OpenSlot::Clear(_), None) => None,
             (OpenSlot::Passphrase { cost, salt, .. }, Some(key)) => Some(PassphraseKey {
@@ -379,6 +384,7 @@ impl LockedVault {
             }),
             _ => return Err(UnlockError::Damaged),
         };
+
         Ok(Vault {
             vault_key,
             passphrase,

@@ -127,6 +127,7 @@ mod tests {
         let unhex = |text: &str| data_encoding::HEXLOWER.decode(text.as_bytes()).unwrap();
         let vectors: Vectors = serde_json::from_str(include_str!("../vectors/xwing.json")).unwrap();
         assert_eq!(vectors.vectors.len(), 3);
+
         for vector in vectors.vectors {
             let secret = XWingSecret::generate(&mut GivenRng(unhex(&vector.sk)));
             assert_eq!(secret.public().as_slice(), unhex(&vector.pk));
@@ -166,6 +167,7 @@ mod tests {
             let other = XWingSecret::from_bytes(&seed).decapsulate(&broken).unwrap();
             assert_ne!(other.expose(), shared.expose(), "byte {byte}");
         }
+
         let other = XWingSecret::generate(&mut rng)
             .decapsulate(&ciphertext)
             .unwrap();

@@ -116,6 +116,7 @@ fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
         Invitation::new(hash, vec![address], 1_795_000_000, &mut rng).expect("an invitation");
     let secret = SecretKey::from_bytes(invitation.to_bytes()[1..33].try_into().expect("32 bytes"));
     assert_eq!(left_by(secret.expose(), || invitation.to_bytes()), 0);
+
     let text = invitation.to_text();
     assert_eq!(left_by(&text.as_bytes()[12..], || invitation.to_text()), 0);
     assert_eq!(
@@ -147,6 +148,7 @@ fn a_long_value_that_was_sealed_or_opened_leaves_nothing_behind() {
         )
     });
     assert_eq!(left, 0);
+
     let left = left_by(&long, || {
         open(&key, Domain::Cell, b"place", &sealed, Padding::Padme).expect("it was sealed here")
     });

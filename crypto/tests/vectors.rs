@@ -209,6 +209,7 @@ fn sealing_keeps_to_its_vectors() {
         );
         let opened = open(&SecretKey::from_bytes(key), *domain, aad, &sealed, *padding).unwrap();
         assert_eq!(*opened, *plaintext, "{name}");
+
         let mut vector = json!({
             "name": name, "key": hex(&key), "domain": domain.as_str(), "aad": hex(aad), "padding": named(*padding),
             "dice": hex(&rng), "plaintext_length": plaintext.len(),
@@ -243,6 +244,7 @@ fn sealing_keeps_to_its_vectors() {
             Padding::Padme,
         );
         assert!(outcome.is_err(), "{name}");
+
         refused.push(json!({
             "name": name, "key": hex(&key), "domain": domain.as_str(), "aad": hex(aad), "padding": "padme",
             "sealed": hex(sealed), "refusal": "OpenError",

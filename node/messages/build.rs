@@ -48,12 +48,14 @@ fn main() -> io::Result<()> {
                 "",
             );
         }
+
         fs::write(Path::new(&out).join(name), all)?;
         fs::write(
             Path::new(&out).join(format!("phone.{name}")),
             without_help(&short),
         )?;
     }
+
     println!("cargo::rerun-if-changed=catalogues");
     Ok(())
 }
@@ -81,9 +83,11 @@ fn gather(path: &Path, ending: &str) -> io::Result<String> {
             Ok(String::new())
         };
     }
+
     let mut paths = fs::read_dir(path)?
         .map(|entry| Ok(entry?.path()))
         .collect::<io::Result<Vec<_>>>()?;
+
     // Editors and file managers leave hidden files beside the real ones.
     paths.retain(|path| {
         !path

@@ -66,6 +66,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
         page.belongs_to(WeakShards(Arc::downgrade(&shards)));
         extensions.insert(shards);
     }
+
     extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
     let api = allod_daemon::api(node, hooks, extensions);
@@ -77,6 +78,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     for task in background_tasks(&api) {
         tokio::spawn(task);
     }
+
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router
@@ -180,6 +182,7 @@ mod contract {
             })
             .collect();
         routes.sort();
+
         let mut expected = [
             "get /v1/status",
             "post /v1/stop",

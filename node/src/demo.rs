@@ -91,6 +91,7 @@ fn remove_abandoned_folders() {
             .to_string_lossy()
             .starts_with(FOLDER_PREFIX);
         let is_folder = entry.file_type().is_ok_and(|kind| kind.is_dir());
+
         // A host locks its folder before it makes a home. The lock is refused on another user's
         // folder, too.
         let folder = entry.path();

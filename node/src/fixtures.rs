@@ -111,6 +111,7 @@ impl Caller {
         if let Some(last_id) = last_id {
             request = request.header("last-event-id", last_id);
         }
+
         let response = self
             .sender
             .send_request(request.body(Full::default()).unwrap())

@@ -83,6 +83,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             }
         }
     };
+
     let awaited = node
         .lease
         .awaits_database_for()
@@ -161,6 +162,7 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
         .as_ref()
         .is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
     let short = Space::under(&node.home).filter(|space| space.is_short() && node.shard.is_none());
+
     let last_problem = if let Some(space) = short {
         let id = if space.is_full() {
             "status-disk-full"
@@ -173,6 +175,7 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
     } else {
         None
     };
+
     Ok(EngineStatus {
         counts,
         store,
@@ -243,6 +246,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     if inside.is_none() {
         api.node().confirm_own_vault()?;
     }
+
     let key = key(request.passphrase, request.phrase)?;
     api.node()
         .to_its_end(|node| async move { node.unlock(key).await })
@@ -303,6 +307,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
         } else {
             checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
         }
+
         checks.extend(crate::limits::examine(&api).await);
         checks.extend(allod_company::review::examine(&api).await);
         checks.extend(damaged_company(&api).await);

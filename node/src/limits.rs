@@ -32,6 +32,7 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
             .into_iter()
             .map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())),
     );
+
     all.extend(
         api.node()
             .limited_markets()
@@ -45,6 +46,7 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     if is_mail_refused {
         all.push(one("mail", String::new()));
     }
+
     let is_over_budget = index::peek(api, Index::is_over_budget) == Some(true);
     if is_over_budget {
         all.push(one("search", String::new()));

@@ -90,12 +90,14 @@ pub fn main() -> ExitCode {
     {
         sandbox::serve(&JOBS, &job.to_string_lossy());
     }
+
     process::prepare();
     let mut typed = usage::with_help_as_option(allod_platform::shell::arguments());
     // A start without arguments on a desktop opens the page.
     if typed.len() == 1 && desktop::has_display() {
         typed.push("open".into());
     }
+
     let form = if usage::names_json(&typed) {
         Form::Json
     } else {
@@ -105,6 +107,7 @@ pub fn main() -> ExitCode {
         form,
         usage::names_lang(&typed).unwrap_or_else(Lang::of_system),
     );
+
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed))
@@ -149,6 +152,7 @@ fn start(typed: Vec<OsString>) -> Done {
     if usage::asks_for_all_commands(&typed) {
         return help::all();
     }
+
     // Formatting the help takes longer than most commands do, so only a line that needs it pays for
     // it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
@@ -162,6 +166,7 @@ fn start(typed: Vec<OsString>) -> Done {
             .expect("the texts change no rule");
         return usage::refuse(&error, &typed, &command);
     };
+
     let home = home(arguments.home)?;
     let session = Session {
         client: Client::new(&home).speaking(lang),
@@ -173,6 +178,7 @@ fn start(typed: Vec<OsString>) -> Done {
         CliCommand::Completions(args) => return help::completions(args),
         CliCommand::Man(args) => return help::man(args),
     };
+
     if matches!(
         verb,
         Feature::node(
@@ -183,6 +189,7 @@ fn start(typed: Vec<OsString>) -> Done {
         // The passphrase, the recovery phrase or a company's secret passes through this process.
         process::keep_out_others().map_err(CliError::internal)?;
     }
+
     match verb {
         // The daemon watches for signals itself.
         Feature::node(node::CliCommand::Run(args)) => {
@@ -200,12 +207,14 @@ fn start(typed: Vec<OsString>) -> Done {
                 .into(),
                 _ => failure,
             });
+
             // The runtime waits for its threads, and one of them may be waiting for a reader.
             sandbox::stop_all();
             if is_of_shard {
                 // Another may be waiting for a database that hangs.
                 threads.shutdown_timeout(Duration::from_secs(1));
             }
+
             match farewell {
                 Ok(Farewell::Interrupted) => Err(CliError::Interrupted),
                 Ok(Farewell::Asked | Farewell::Terminated) => Ok(()),
@@ -246,6 +255,7 @@ fn start(typed: Vec<OsString>) -> Done {
                     }
                 }
             });
+
             // A thread that waits for a line from the terminal is not waited for.
             runtime.shutdown_background();
             allod_platform::terminal::restore_terminal();
@@ -277,6 +287,7 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
             }
         }),
     };
+
     // A step that was interrupted, or a file that is being read, is not waited for.
     sandbox::stop_all();
     threads.shutdown_background();
@@ -330,6 +341,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     if let Some(file) = &args.passphrase_file {
         asking::warn_of_open_file(file);
     }
+
     let absolute =
         |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let tls_cert = absolute(args.tls_cert);
@@ -356,6 +368,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         fence: None,
         make_opener: Box::new(allod_daemon::engine::make_opener),
     };
+
     RunOptions {
         parts,
         warn: (!is_json()).then(|| Box::new(warn_of_older_copy) as _),

@@ -369,6 +369,7 @@ impl Daemon {
             failure = self.home_watch.lost() => Err(failure),
             Some(failure) = shard_lost => Err(failure),
         };
+
         // The failure is logged at once, in case the shutdown fails too.
         let logged =
             |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
@@ -378,6 +379,7 @@ impl Daemon {
             // Let the page's pending requests get their answers.
             let _ = timeout(GOODBYE, self.page.answered()).await;
         }
+
         self.page.close().await;
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
         let ended = match ended {
@@ -399,6 +401,7 @@ impl Daemon {
             }
             failed => failed,
         };
+
         // The ports are free before the release, since a standby on this machine may want them.
         let released = async {
             shut_down(&self.network).await;
@@ -417,6 +420,7 @@ impl Daemon {
         if let Some((_, serving)) = self.gateway {
             let _ = serving.await;
         }
+
         drop(self.background);
         ended
     }
@@ -435,6 +439,7 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     } = options;
     let locked = parts.locked;
     let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
+
     if !json {
         // Stderr may be closed.
         let say = move || {
@@ -446,17 +451,20 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
         };
         parts.waits = Some(Box::new(say));
     }
+
     if may_visit
         && (!parts.home.join(allod_home::config::FILE).exists() || init::is_half_made(&parts.home))
     {
         first_visit(&mut parts).await?;
     }
+
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been
     // acknowledged.
     let daemon = Daemon::start(parts).await?;
     let farewell = farewell(&daemon).map_err(|error| NodeRefusal::Internal {
         what: format!("no signals can be listened to: {error}"),
     })?;
+
     // Reading the store's files and checking the passphrase used memory that is free again.
     process::give_back_memory();
     // A closed stdout is no reason to stop.
@@ -469,6 +477,7 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
             locked,
         ))
     });
+
     // Notify on the desktop if `open` or the service started the node, which they do locked. A node
     // that a program runs with `--json` stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
@@ -521,6 +530,7 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     let page = Page::of(&parts.home, visit, &Computer);
     let url = page.link().await?;
     let links = FirstVisit::hand_out_links(page.clone());
+
     // The parent process opens this link in the browser.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
     let passphrase = timeout(FIRST_VISIT_MAX, made)
@@ -555,9 +565,11 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
         if daemon.node.lease.is_standby() {
             writeln!(out, "{}", messages.text("run-stands-by"))?;
         }
+
         for address in listen {
             writeln!(out, "  {address}")?;
         }
+
         if !announce.is_empty() {
             writeln!(
                 out,
@@ -566,6 +578,7 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
                 announce.join("\n  ")
             )?;
         }
+
         if let Some((url, _)) = &daemon.gateway {
             writeln!(out, "{}", messages.text(msg!("gateway-runs", url)))?;
         }
@@ -581,6 +594,7 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
             Ok(home) => return Ok(home),
             Err(error) => error,
         };
+
         // A node whose socket still accepts connections is not shutting down.
         let leaving = matches!(error, HomeError::InUse { .. })
             && !local_socket::is_listening(&dir.join(SOCKET))

@@ -316,6 +316,7 @@ impl Engine {
         {
             return Ok(step);
         }
+
         let blame = Blame::of(&event, &self.live.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
         let outcome = self
@@ -325,6 +326,7 @@ impl Engine {
         let outcome =
             outcome.and_then(|()| Ok(self.live.audit.keep(&mut tx, self.live.is_disk_full)?));
         self.live.heard.clear();
+
         match outcome {
             Ok(()) => {
                 self.live.jobs |= tx.started_job();
@@ -372,6 +374,7 @@ impl Engine {
             } => (session, None, Some(outbound_id)),
             Message::SyncAnswer { session, counter } => (session, Some(counter), None),
         };
+
         let bytes = self
             .live
             .sessions
@@ -432,6 +435,7 @@ impl Engine {
         if !self.live.jobs {
             return Ok(None);
         }
+
         let next = Job::next(
             &Tx::new(view, &self.vault, &mut *rng, now),
             self.live.last_job.as_ref(),
@@ -439,6 +443,7 @@ impl Engine {
         let Some((_, Job::Reseal { bucket, stage, .. })) = next else {
             return Ok(None);
         };
+
         let old_key_is_there = self.vault.bucket(bucket).previous().is_some();
         match stage {
             ResealStage::Waiting if !old_key_is_there => {
@@ -449,6 +454,7 @@ impl Engine {
             ResealStage::Finished if old_key_is_there => self.vault.finish_rotation(bucket, rng),
             _ => return Ok(None),
         }
+
         self.live.rotation = Rotation::Replacing;
         Ok(Some(Step {
             effects: vec![Effect::ReplaceVault],
@@ -466,10 +472,12 @@ impl Live {
         if self.settings.kind == NodeKind::Vendor {
             listing::take_up(tx)?;
         }
+
         self.probes.next_at = Some(tx.now.running);
         if Backlog::next(tx, None)?.is_some() {
             Job::Reread { after: None }.start(tx);
         }
+
         if self.settings.kind == NodeKind::Person {
             // A person dials every peer that has an address, except those of settled relationships.
             for relationship in Relationship::all(tx)? {
@@ -483,6 +491,7 @@ impl Live {
                 }
             }
         }
+
         self.recalling.take_up(tx)?;
         self.review_boxes(tx)?;
         Ok(self.pairings.take_up(tx)?)
@@ -637,16 +646,19 @@ impl Live {
             self.dialler.forget(id);
             self.pairings.erased(tx, id);
         }
+
         for (link, request) in self.pairings.take_late() {
             if self.links.contains(&link) {
                 self.decline_pairing(tx, link, &request);
             }
         }
+
         self.redial_counters(tx);
         let received = std::mem::take(&mut tx.received);
         if !received.is_empty() {
             self.tell_changes(tx, &received, &[])?;
         }
+
         self.tell_those_who_wait(tx)?;
         self.read_notes(tx)?;
         self.start_recalls(tx)?;
@@ -661,21 +673,25 @@ impl Live {
                 self.wait_for_vendor(tx, id)?;
                 continue;
             }
+
             let Some(mut relationship) = Relationship::find(tx, id)? else {
                 continue;
             };
+
             boxes::tend(tx, &mut relationship)?;
             self.plan_post(tx, &relationship);
             if relationship.can_be_dialled() {
                 self.dialler.hurry(id, tx.now.running);
                 self.wait_for(tx, &relationship)?;
             }
+
             if relationship.state == PeerState::Paired
                 && let Some((topic, bytes)) = self.hints.send(tx, &relationship)?
             {
                 tx.effect(Effect::Publish { topic, bytes });
             }
         }
+
         self.wait_for_posts(tx);
         for (session, peer, link) in self.sessions.take_wanted() {
             let lends_for_a_time = self
@@ -687,6 +703,7 @@ impl Live {
                 // learning that it arrived.
                 crate::peer::log::heard(tx, &relationship)?;
             }
+
             let outbound_id = self.outbound_id();
             let message = Message::Sync {
                 session,
@@ -699,6 +716,7 @@ impl Live {
                 message,
             });
         }
+
         listing::follow(tx)?;
         shared::follow(tx)?;
         Ok(self.count(tx)?)

@@ -154,6 +154,7 @@ pub(crate) fn changes_hands(
     let Some(row) = row_of(tx, record)? else {
         return Ok(());
     };
+
     let new = written
         .iter()
         .filter(|one| !one.unchanged && one.path.record == *record);
@@ -217,6 +218,7 @@ pub(crate) fn present_in(
             at,
         }));
     }
+
     let path = row.path().field(field.clone());
     match row.fields.iter().find(|candidate| candidate.name == *field) {
         Some(found) => Ok(Some(Present {
@@ -237,6 +239,7 @@ pub(crate) fn at_version(
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, its| its == version);
     }
+
     let former = Key::version(
         tx.record_tag(&path.record),
         tx.field_tag(&path.field),
@@ -282,9 +285,11 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Optio
         );
         return Ok(Some(FieldView { about, ..view }));
     }
+
     let Some(found) = row.fields.iter().find(|field| field.name == path.field) else {
         return Ok(None);
     };
+
     Ok(Some(FieldView {
         about,
         ..view(tx, path, found)?
@@ -370,6 +375,7 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<
         let rows = tx.scan_packed(&Key::table(Table::Records), after.as_ref(), wanted)?;
         return Ok(rows.into_iter().map(|row| row.1).collect());
     };
+
     let kind_tag = tx.kind_tag(kind);
     let mut found = Vec::new();
     for bucket in after.as_ref().map_or(0, Key::bucket)..=u8::MAX {
@@ -431,6 +437,7 @@ pub fn columns(
                 }
             }
         }
+
         match rows.last() {
             Some(last)
                 if rows.len() == ROWS_AT_ONCE && columns.iter().any(|views| views.len() < most) =>
@@ -457,6 +464,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
     if versions.is_empty() {
         return Err(no_field(&row, path).into());
     }
+
     versions.reverse();
     let before: u64 = match &page.after {
         Some(cursor) => cursor.parse().map_err(|_| Refusal::BadPath {
@@ -467,6 +475,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
     };
     let older = versions.iter().filter(|field| field.version < before);
     let Listing { items, next } = page.cut(older, |field| field.version.to_string());
+
     Ok(Listing {
         items: items
             .into_iter()
@@ -487,6 +496,7 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<Removed
             version: field.version,
         })
         .collect();
+
     all.push(Removed {
         path: record.field(FieldName::id()),
         version: ID_VERSION,
@@ -511,6 +521,7 @@ pub fn export(
             let next = items.last().map(|last| last.record.to_string());
             return Ok(Listing { items, next });
         }
+
         let record = RecordPath {
             kind: row.kind,
             id: row.id,
@@ -532,6 +543,7 @@ pub fn export(
                 FieldView::new(path, value, field.version, field.at, field.source),
             ));
         }
+
         let about = about::named(tx, &record)?;
         let exported = ExportedRecord {
             about,
@@ -585,9 +597,11 @@ pub(crate) fn covered(
             },
         )?));
     }
+
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
     }
+
     let kind = tx.kind_tag(kind);
     let after = after.map(|record| tx.record_tag(record));
     let mut tags = BTreeSet::new();
@@ -596,6 +610,7 @@ pub(crate) fn covered(
         let rows = tx.scan::<AmongRow>(&Key::kind_among(about, kind), start.as_ref(), limit)?;
         tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
     }
+
     let missing = || StoreFault::damaged("a record about somebody is missing");
     let rows = tags
         .into_iter()

@@ -263,6 +263,7 @@ pub fn check(name: &str, about: &str, parts: Value) {
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         std::fs::write(&path, serde_json::to_string_pretty(&made).unwrap() + "\n").unwrap();
     }
+
     let text = stored(name).expect("the vectors are in the repository");
     let stored: Value = serde_json::from_str(&text).expect("the vectors are JSON");
     assert!(stored == made, "{name} does not hold what the code makes");

@@ -78,6 +78,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
             known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, MARKET and LINKED alone"
         ));
     }
+
     machine::print();
     for (name, workload) in WORKLOADS {
         if names.is_empty() || names.iter().any(|wanted| wanted == name) {

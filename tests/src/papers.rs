@@ -61,6 +61,7 @@ impl Invoice {
             ),
             day("IssueDateTime", &self.date),
         ];
+
         let means = element("TypeCode", self.means())
             + &element("PayeePartyCreditorFinancialAccount/IBANID", &self.iban);
         let sums =
@@ -76,6 +77,7 @@ impl Invoice {
                 &self.refers_to,
             ),
         ];
+
         let trade = [
             element(
                 "IncludedSupplyChainTradeLineItem/SpecifiedTradeProduct/Name",
@@ -87,6 +89,7 @@ impl Invoice {
             ),
             element("ApplicableHeaderTradeSettlement", &settlement.concat()),
         ];
+
         let body = element("ExchangedDocument", &head.concat())
             + &element("SupplyChainTradeTransaction", &trade.concat());
         xml(
@@ -117,6 +120,7 @@ impl Invoice {
             element("LegalMonetaryTotal", &sums),
             element("InvoiceLine/Item/Name", "Marmalade"),
         ];
+
         let root = if self.is_credit {
             "CreditNote"
         } else {
@@ -171,6 +175,7 @@ impl Invoice {
             })
             .to_owned(),
         ];
+
         page(
             stream("", &drawn(&lines.each_ref().map(String::as_str))),
             attached,
@@ -198,6 +203,7 @@ pub fn bomb(attached: &[&[u8]]) -> Vec<u8> {
             .expect("nothing fails in memory");
         std::mem::take(packer.get_mut())
     });
+
     page(
         stream(
             "/Filter/FlateDecode",
@@ -242,6 +248,7 @@ pub fn objects(objects: &[Vec<u8>]) -> Vec<u8> {
             .concat(),
         );
     }
+
     let end = format!(
         "trailer<</Size {count}/Root 1 0 R>>\nstartxref\n{}\n%%EOF\n",
         file.len()
@@ -277,6 +284,7 @@ fn page(content: Vec<u8>, attached: &[&[u8]]) -> Vec<u8> {
             .into_bytes(),
         content,
     ];
+
     all.extend(
         attached
             .iter()
@@ -298,6 +306,7 @@ fn drawn(lines: &[&str]) -> Vec<u8> {
         )
     };
     let mut content = String::new();
+
     for (row, line) in lines.iter().enumerate().rev() {
         for (column, cell) in line.split('\t').enumerate() {
             let left = 40 + 170 * column;

@@ -58,10 +58,12 @@ pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeErr
     for path in all_files(home)? {
         files.push(fs::read(path)?);
     }
+
     let mut loot = Loot {
         vaults: vec![vault(home, way)?],
         ..Loot::default()
     };
+
     // Opening may write, hence the copy.
     let copy = tempfile::tempdir()?;
     copy_directory(&home.join("store"), copy.path())?;
@@ -102,6 +104,7 @@ fn all_files(directory: &Path) -> io::Result<Vec<PathBuf>> {
             files.push(entry.path());
         }
     }
+
     files.sort();
     Ok(files)
 }

@@ -42,6 +42,7 @@ fn each_page_of_the_reference_runs_and_prints_what_it_shows() {
         .filter(|step| matches!(step, Step::Block { .. }))
         .count();
     assert!(blocks >= 50, "only {blocks} blocks of commands were found");
+
     let waiting = Mutex::new(pages);
     let next = || waiting.lock().expect("nothing panics under the lock").pop();
     thread::scope(|scope| {
@@ -63,6 +64,7 @@ fn the_index_links_each_page_and_each_link_leads_to_a_file() {
         links(&readme).contains(&index),
         "the README does not link the guide"
     );
+
     let listed = links(&index);
     let pages = ["docs/guide/en", "docs/guide/fr", "docs/reference"]
         .map(pages_in)
@@ -73,6 +75,7 @@ fn the_index_links_each_page_and_each_link_leads_to_a_file() {
             .any(|link| link.canonicalize().ok() == page.canonicalize().ok());
         assert!(is_listed, "the index does not link {}", page.display());
     }
+
     for page in pages
         .into_iter()
         .chain([readme, index])
@@ -116,6 +119,7 @@ fn shown_output_may_differ_in_ids_and_times_and_leave_things_out() {
             "g-0tfae9zd".to_owned()
         )]))
     );
+
     for wrong in [
         "Shop has",
         "Shop lost it.",
@@ -325,6 +329,7 @@ impl Reader {
                 0,
                 "",
             );
+
             // With port 0 a node takes a free port, so pages that run side by side do not share
             // one.
             self.start(
@@ -332,6 +337,7 @@ impl Reader {
                 "ready",
             );
         }
+
         let has_shop = names.iter().any(|home| home == "shop");
         for home in names.iter().filter(|home| has_shop && *home != "shop") {
             self.start(
@@ -359,6 +365,7 @@ impl Reader {
             "{}:\n{commands}\nprinted:\n{printed}",
             self.page
         );
+
         let ids = compare(shown, &printed);
         self.ids.extend(ids.unwrap_or_else(|| {
             panic!(
@@ -420,6 +427,7 @@ impl Reader {
         let output = self.folder.path().join(format!(".output-{}", self.started));
         let file = File::create(&output).expect("the folder is ours");
         let built = binary().parent().expect("it lies in a directory");
+
         bash.args(["-euo", "pipefail", "-c", &commands])
             .current_dir(self.folder.path())
             // Nothing of the developer's own data, desktop or language is within reach.
@@ -469,6 +477,7 @@ fn compare(shown: &str, printed: &str) -> Option<BTreeMap<String, String>> {
                 real == wanted
             }
         })?;
+
         let pairs = line
             .into_iter()
             .zip(found)

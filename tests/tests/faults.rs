@@ -23,6 +23,7 @@ fn faults(family: &str) -> Output {
         .args(["--strict", family])
         .output()
         .expect("the program runs");
+
     println!(
         "{}{}",
         String::from_utf8_lossy(&output.stdout),

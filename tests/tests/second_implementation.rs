@@ -86,6 +86,7 @@ fn another_program_sees_one_changed_digit_in_any_file() {
             .unwrap()
             .map(|file| file.unwrap().path())
             .filter(is_vector);
+
         let all: Vec<(String, String)> = all
             .map(|file| {
                 (
@@ -94,9 +95,11 @@ fn another_program_sees_one_changed_digit_in_any_file() {
                 )
             })
             .collect();
+
         for (name, text) in &all {
             fs::write(copy.join(name), text).unwrap();
         }
+
         for (name, text) in &all {
             fs::write(copy.join(name), with_one_digit_changed(text)).unwrap();
             let (agrees, said) = run(std::slice::from_ref(&copy), Some(name));
@@ -107,9 +110,11 @@ fn another_program_sees_one_changed_digit_in_any_file() {
             );
             files += 1;
         }
+
         let (agrees, said) = run(std::slice::from_ref(&copy), None);
         assert!(agrees, "put back, they agree again\n{said}");
     }
+
     fs::remove_dir_all(&copies).unwrap();
     assert!(files >= 16, "{files} files");
 }

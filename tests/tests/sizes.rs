@@ -90,6 +90,7 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
     ];
     let mut world = World::seeded(9_900);
     let (alice, shop) = world.paired("alice", "shop");
+
     let change = |world: &mut World, fields: usize, text: &str| {
         let items = FIELDS[..fields]
             .iter()
@@ -111,6 +112,7 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
     for fields in 1..=FIELDS.len() {
         change(&mut world, fields, &fields.to_string());
     }
+
     change(&mut world, 1, &"x".repeat(1_000));
     world.remove(alice, FIELDS[0]);
     world.revoke(alice, &grant);
@@ -142,6 +144,7 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
                     .event_of(grant(&petname(other), vec![single.clone()], Mode::Follow));
             pair.person.step(event);
         }
+
         let id = lent(&mut pair, vec![selector]);
         let (_, event) = pair
             .person
@@ -159,6 +162,7 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
             *grant.id.as_bytes(),
         ];
         let ours = [ours, ours.map(|id| *peer.id.scope(id).as_bytes())].concat();
+
         for (key, _) in writes.writes() {
             assert!(
                 ours.iter().any(|id| key.windows(16).any(|part| part == id)),
@@ -252,6 +256,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     let columns = (0..SELECTORS_MAX)
         .map(|number| column(&format!("contact/*/f{number}")))
         .collect();
+
     // Each of two peers first lends more than half of the cache's size, and then more than all of
     // it.
     for (wide, kept) in [(200, 1), (300, 0)] {
@@ -270,6 +275,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
                 .into_iter()
                 .find(|grant| grant.selectors.len() == SELECTORS_MAX)
                 .unwrap();
+
             for (relationship, _) in [owner, stranger]
                 .into_iter()
                 .flat_map(|id| (0..wide).map(move |n| (id, n)))
@@ -285,6 +291,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             tx.finish().0
         };
         pair.vendor.commit(&copies);
+
         for _ in 0..2 {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
             assert_eq!(
@@ -292,6 +299,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
                 kept,
                 "{wide} grants of {SELECTORS_MAX} selectors"
             );
+
             let paths = vec![Path::Field(path(FIELD))];
             let refused = pair.command(
                 Who::Vendor,

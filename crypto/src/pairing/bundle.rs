@@ -64,6 +64,7 @@ impl Bundle {
         if parts.array::<1>()? != [Bundle::VERSION] {
             return Err(BundleError);
         }
+
         let bundle = Bundle {
             verify_key: VerifyKey::from_bytes(parts.array()?),
             agreement: parts.array()?,
@@ -146,6 +147,7 @@ impl BundleSecrets {
         ] {
             bytes.extend_from_slice(key.as_slice());
         }
+
         bytes.extend_from_slice(&self.route_id);
         bytes.extend_from_slice(&self.log_id);
         bytes

@@ -153,6 +153,7 @@ impl Inviter {
         if my_bundle.hash() != *invitation.bundle_hash() {
             return Err(PairingRefused::NotTheInviter);
         }
+
         let invitation_hash = invitation.hash();
         let prologue = prologue(&invitation_hash);
         let handshake = Handshake::new(
@@ -164,6 +165,7 @@ impl Inviter {
             &prologue,
             rng,
         )?;
+
         Ok(Inviter {
             handshake,
             secrets,
@@ -322,6 +324,7 @@ impl Scanner {
         let nonce = fresh_nonce(rng);
         let first = handshake.write(&commitment(&nonce, &my_bundle.to_bytes()))?;
         let bundle_hash = *invitation.bundle_hash();
+
         Ok((
             ScannerAwaitsSecond {
                 handshake,
@@ -489,6 +492,7 @@ impl Transcript {
             ],
             &[b"allod/rs/1", &keys_and_ciphertexts],
         ));
+
         let transcript = sha256(&[
             &self.split.hash,
             &self.invitation_hash,

@@ -193,6 +193,7 @@ impl Invitation {
         if size_bytes > RAW_MAX_BYTES {
             return Err(AddressError::TooMany);
         }
+
         // The buffer never grows, since reallocating would leave the secret behind.
         let mut raw = Zeroizing::new(Vec::with_capacity(size_bytes));
         raw.push(version);
@@ -221,6 +222,7 @@ impl Invitation {
         if raw.len() > RAW_MAX_BYTES {
             return Err(InvitationError::TooLong);
         }
+
         let (version, count_max) = match raw.first() {
             None => return Err(InvitationError::CutShort),
             Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
@@ -232,6 +234,7 @@ impl Invitation {
             }
             Some(_) => return Err(InvitationError::Damaged),
         };
+
         let mut reader = Reader {
             rest: &raw[1..],
             error: InvitationError::CutShort,
@@ -336,6 +339,7 @@ impl DialAddress {
                 raw.extend_from_slice(name.as_bytes());
             }
         }
+
         raw.push(match self.transport {
             Transport::Tcp => 1,
             Transport::Quic => 2,
@@ -395,6 +399,7 @@ impl Ways {
         if count > INVITATION_WAYS_MAX {
             return Err(AddressError::TooMany);
         }
+
         let mut ways = vec![u8::try_from(count).expect("there are sixteen at most")];
         let addresses = self.addresses.iter().map(|address| {
             let mut body = Vec::new();
@@ -405,6 +410,7 @@ impl Ways {
             .boxes
             .iter()
             .map(|one| (WAY_BOX, [&one.name[..], one.market.as_bytes()].concat()));
+
         for (kind, body) in addresses.chain(boxes) {
             if version > 1 {
                 ways.push(kind);
@@ -429,12 +435,14 @@ fn parse<T>(
     if text.len() > INVITATION_TEXT_MAX_BYTES {
         return Err(InvitationError::TooLong);
     }
+
     let is_prefixed = text
         .get(..PREFIX.len())
         .is_some_and(|start| start.eq_ignore_ascii_case(PREFIX));
     if !is_prefixed {
         return Err(not_an_invitation(text));
     }
+
     let (raw, tail) = decode_base32(&text[PREFIX.len()..])?;
     let parsed = from_bytes(&raw)?;
     // Leftover bits are refused, so that each invitation has only one encoding.
@@ -504,6 +512,7 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
             pending &= (1 << pending_bits) - 1;
         }
     }
+
     let tail = if pending == 0 && pending_bits < 5 {
         Tail::Clean
     } else {
@@ -524,6 +533,7 @@ impl Reader<'_, InvitationError> {
         if count > count_max {
             return Err(InvitationError::Damaged);
         }
+
         let mut ways = Ways::default();
         for _ in 0..count {
             match version {
@@ -533,6 +543,7 @@ impl Reader<'_, InvitationError> {
                 _ => self.way(&mut ways)?,
             }
         }
+
         self.array::<CHECKSUM_BYTES>()?;
         if !self.rest.is_empty() || !has_checksum(raw) {
             return Err(InvitationError::Damaged);
@@ -558,6 +569,7 @@ impl Reader<'_, InvitationError> {
             rest: body,
             error: InvitationError::Damaged,
         };
+
         if kind == WAY_BOX {
             let named = body
                 .rest

@@ -234,6 +234,7 @@ mod tests {
                 0b100_0001, 0b000_0100, 0b001_1000, 0b001_0000, 0b010_1000, 0b110_0011
             ]
         );
+
         let unpack = |groups: &[u8], width: u32| {
             groups
                 .iter()
@@ -243,6 +244,7 @@ mod tests {
             unpack(&sas.emoji, EMOJI_BITS),
             unpack(&sas.words, WORD_BITS)
         );
+
         // The last six bits are not shown, and each of the others changes both.
         let base = Sas::from_bytes([0; SAS_BYTES]);
         for bit in 0..48 {

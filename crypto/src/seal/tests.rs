@@ -45,6 +45,7 @@ fn what_was_sealed_opens_at_every_length_around_the_borders() {
         2 * chunk,
         5 * chunk + 7,
     ];
+
     for length in lengths {
         let plaintext: Vec<u8> = (0..length).map(|i| i.to_le_bytes()[0] ^ 0x5a).collect();
         for padding in [Padding::Padme, Padding::None] {
@@ -120,12 +121,14 @@ fn another_key_domain_or_aad_opens_nothing() {
         Domain::Cell,
         AAD
     ));
+
     for domain in Domain::ALL
         .into_iter()
         .filter(|domain| *domain != Domain::Cell)
     {
         assert!(!try_with(&key(), domain, AAD), "{domain:?}");
     }
+
     for bit in 0..AAD.len() * 8 {
         let mut aad = AAD.to_vec();
         aad[bit / 8] ^= 1 << (bit % 8);
@@ -166,6 +169,7 @@ fn a_ciphertext_made_for_two_keys_opens_under_the_one_that_it_commits_to() {
     let aad_hash = sha256(&[&aad]);
     let ciphertext_and_tag = unhex(&vector.ciphertext_and_tag);
     let (ciphertext, tag) = ciphertext_and_tag.split_at(ciphertext_and_tag.len() - TAG_BYTES);
+
     for mine in 0..2 {
         let sealed = unhex(&vector.sealed[mine]);
         // The cipher alone accepts it under either key, so only the commitment rejects the wrong
@@ -241,6 +245,7 @@ fn chunks_can_be_neither_dropped_nor_swapped_nor_repeated_nor_cut() {
         opened(&bytes, Padding::None)
     };
     assert_eq!(with(&[0, 1, 2]), Ok(plaintext));
+
     for places in [
         &[0, 1][..],
         &[1, 2],
@@ -255,6 +260,7 @@ fn chunks_can_be_neither_dropped_nor_swapped_nor_repeated_nor_cut() {
     ] {
         assert_eq!(with(places), Err(OpenError), "{places:?}");
     }
+
     for length in [
         sealed.len() - 1,
         sealed.len() - SEAL_CHUNK_BYTES,
@@ -262,6 +268,7 @@ fn chunks_can_be_neither_dropped_nor_swapped_nor_repeated_nor_cut() {
     ] {
         assert_eq!(opened(&sealed[..length], Padding::None), Err(OpenError));
     }
+
     for byte in (0..sealed.len())
         .step_by(4099)
         .chain(HEADER_BYTES - 59..HEADER_BYTES)
@@ -360,6 +367,7 @@ fn padding_that_the_sealer_would_not_have_made_is_refused() {
         Err(OpenError),
         "more padding than its length asks for"
     );
+
     zeros[200] = 1;
     assert_eq!(open_body(&body(3, &zeros)), Err(OpenError), "a hidden byte");
     assert_eq!(open_body(&[0; 3]), Err(OpenError), "no length");
@@ -378,6 +386,7 @@ fn padded_sizes_are_few_and_never_more_than_an_eighth_too_large() {
         sizes.insert(body);
     }
     assert!(sizes.len() < 150, "{} sizes", sizes.len());
+
     // The rule is from the paper (Barman, Nikitin, Gasser 2019). For example, a length of 9 is
     // padded to 10.
     assert_eq!(
@@ -391,6 +400,7 @@ fn aad_parts_keep_their_borders() {
     let a = Aad::new(b"kind").bytes(b"ab").bytes(b"c").finish();
     let b = Aad::new(b"kind").bytes(b"a").bytes(b"bc").finish();
     assert_ne!(a, b);
+
     let all = Aad::new(b"k")
         .u8(1)
         .u16(2)
@@ -400,6 +410,7 @@ fn aad_parts_keep_their_borders() {
         .hash(&[6; 32])
         .bytes(b"seven")
         .finish();
+
     let expected = [
         &b"\x01k\x01\x02\0\x03\0\0\0\x04\0\0\0\0\0\0\0"[..],
         &[5; 16],
@@ -421,6 +432,7 @@ fn wycheproof_agrees_about_chacha20_poly1305() {
                 assert!(test.result.must_fail());
                 continue;
             };
+
             let cipher = ChaCha20Poly1305::new_from_slice(&test.key).unwrap();
             let mut buffer = test.ct.to_vec();
             let outcome = decrypt(&cipher, &nonce, &test.aad, &mut buffer, &test.tag);
@@ -430,6 +442,7 @@ fn wycheproof_agrees_about_chacha20_poly1305() {
                 "test {}",
                 test.tc_id
             );
+
             if outcome.is_ok() {
                 assert_eq!(buffer, *test.pt);
                 let tag = encrypt(&cipher, &nonce, &test.aad, &mut buffer);
@@ -488,6 +501,7 @@ fn messages_are_padded_to_few_sizes_and_open_with_any_number_of_zeros() {
     let sizes = [0, 4_092, 4_093, 16_381, 57_341, 262_141]
         .map(|length| body_length(length, Padding::Steps));
     assert_eq!(sizes, [4_096, 4_096, 16_384, 57_344, 262_144, 270_336]);
+
     let opened = |padding: &[u8]| {
         without_padding(
             Zeroizing::new([&[1, 0, 0, 0, 7], padding].concat()),

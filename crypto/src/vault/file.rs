@@ -108,6 +108,7 @@ impl VaultFile {
                 bytes.extend_from_slice(sealed);
             }
         }
+
         bytes.extend_from_slice(&self.root_slot);
         let content_bytes = u32::try_from(self.content.len()).expect("the content is 20 KiB");
         bytes.extend_from_slice(&content_bytes.to_le_bytes());
@@ -124,6 +125,7 @@ impl VaultFile {
         if sha256(&[signed]) != *checksum {
             return Err(VaultError::Damaged);
         }
+
         let mut reader = Reader {
             rest: signed,
             error: VaultError::Damaged,
@@ -131,6 +133,7 @@ impl VaultFile {
         if reader.array()? != *MAGIC {
             return Err(VaultError::Damaged);
         }
+
         // Later versions keep the magic, version and checksum in place, so that this program can
         // recognise them.
         match u16::from_le_bytes(reader.array()?) {
@@ -151,6 +154,7 @@ pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
         vault.passphrase.as_ref().map(|passphrase| &passphrase.key),
         &[],
     );
+
     for bucket in &vault.buckets {
         bytes.extend_from_slice(&bucket.generation.to_le_bytes());
         bytes.extend_from_slice(bucket.key.expose());
@@ -184,6 +188,7 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
     let buckets = (0..BUCKETS)
         .map(|_| reader.bucket())
         .collect::<Result<_, _>>()?;
+
     reader.end().map(|()| ReadContent {
         root,
         index_key,

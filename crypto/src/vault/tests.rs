@@ -69,6 +69,7 @@ fn the_passphrase_and_the_phrase_open_the_same_vault() {
     home.vault.begin_rotation(17, &mut home.rng).unwrap();
     let locked = Vault::read(&home.file()).unwrap();
     assert_eq!(locked.protection(), ProtectionKind::Passphrase);
+
     let expected = contents(&home.vault);
     assert_eq!(
         contents(&locked.unlock_passphrase(PASSPHRASE).unwrap()),
@@ -156,6 +157,7 @@ fn every_changed_byte_of_a_vault_file_is_noticed() {
                 "byte {byte}"
             );
         }
+
         for length in (0..300).chain((300..file.len()).step_by(41)) {
             assert_eq!(
                 Vault::read(&file[..length]).err(),
@@ -176,10 +178,12 @@ fn bytes_changed_on_purpose_open_nothing_else() {
         let Ok(locked) = Vault::read(&with_checksum(broken)) else {
             continue;
         };
+
         // Each slot authenticates its own parameters, so the unchanged slot may still open.
         let by_passphrase = locked.unlock_passphrase(PASSPHRASE);
         let by_phrase = locked.unlock_phrase(&home.phrase);
         assert!(by_passphrase.is_err() || by_phrase.is_err(), "byte {byte}");
+
         for vault in [by_passphrase, by_phrase].into_iter().flatten() {
             assert_eq!(contents(&vault), contents(&home.vault));
         }
@@ -233,6 +237,7 @@ fn a_later_version_is_named_and_not_called_damaged() {
         Vault::read(&with_checksum(file.clone())).err(),
         Some(VaultError::Newer { version: 2 })
     );
+
     file[8] = 0;
     assert_eq!(
         Vault::read(&with_checksum(file)).err(),
@@ -251,12 +256,14 @@ fn a_cost_out_of_bounds_is_refused_before_it_is_paid() {
         Vault::read(&with_checksum(file)).map(|_| ())
     };
     assert_eq!(with_cost(8, 1, 1), Ok(()));
+
     let most = (
         PASSPHRASE_MEMORY_MAX_KIB,
         PASSPHRASE_PASSES_MAX,
         PASSPHRASE_LANES_MAX,
     );
     assert_eq!(with_cost(most.0, most.1, most.2), Ok(()));
+
     for (memory, passes, lanes) in [
         (most.0 + 1, 1, 1),
         (u32::MAX, 1, 1),
@@ -319,6 +326,7 @@ fn after_a_rotation_the_new_vault_key_opens_no_older_content() {
     home.vault.begin_rotation(9, &mut home.rng).unwrap();
     home.vault.finish_rotation(9, &mut home.rng);
     let mut after = VaultFile::decode(&home.file()).unwrap();
+
     // This puts the old content into the new file, whose slots both yield the new vault key.
     after.content = before.content;
     let mixed = Vault::read(&after.encode()).unwrap();

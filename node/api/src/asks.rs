@@ -229,11 +229,13 @@ impl RoundJson {
                 all.left_out.push(shard);
                 continue;
             }
+
             if round.state == RoundState::Running
                 || round.state == RoundState::Stopped && all.state == RoundState::Done
             {
                 all.state = round.state;
             }
+
             all.asked += round.asked;
             all.lending += round.lending;
             all.waiting += round.waiting;

@@ -91,9 +91,11 @@ fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
                 .map_or(segment, |(_, value)| value),
         );
     }
+
     for (name, value) in parts().filter(|(name, _)| !route.has_segment(name)) {
         url = url.with(name, value);
     }
+
     if route.has_query()
         && let Some(fields) = fields.as_object()
     {

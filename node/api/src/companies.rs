@@ -155,6 +155,7 @@ impl PaidJson {
         if more.payments > self.payments {
             self.name = more.name;
         }
+
         self.payments += more.payments;
         self.salaries += more.salaries;
         self.means.extend(more.means);
@@ -282,9 +283,11 @@ impl Who {
         {
             self.guessed = false;
         }
+
         for claim in &mut self.claims {
             claim.email.take_if(|email| is_privacy_mailbox(email));
         }
+
         Self {
             needs_country: false,
             ..self

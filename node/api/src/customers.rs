@@ -156,6 +156,7 @@ impl ListedLoanJson {
                 value: allod_formats::json::to_json(value),
             }));
         }
+
         let selectors = loan.selectors.iter().map(Selector::text).collect();
         Self {
             purpose: loan.purpose.to_string(),

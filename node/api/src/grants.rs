@@ -281,6 +281,7 @@ impl From<Answer<TotalsView>> for UseTotalsJson {
                 reason: (!reason.is_empty()).then_some(reason),
                 count,
             });
+
         Self {
             months: months.collect(),
             tallies: tallies.collect(),

@@ -131,6 +131,7 @@ impl ImportedJson {
         if self.format.is_empty() {
             self.format = more.format;
         }
+
         self.records += more.records;
         self.new += more.new;
         self.changed += more.changed;

@@ -68,6 +68,7 @@ impl RecipientJson {
                 merged.push(one.clone());
                 continue;
             };
+
             for (own, more) in [
                 (&mut known.selectors, &one.selectors),
                 (&mut known.passed, &one.passed),

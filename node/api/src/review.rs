@@ -60,6 +60,7 @@ impl ReviewJson {
             self.codes.extend(theirs.codes);
             self.mirror |= theirs.mirror;
             self.gifts |= theirs.gifts;
+
             self.customers =
                 self.customers
                     .into_iter()

@@ -160,6 +160,7 @@ impl RequestJson {
         if !is_answer && self.next.is_none() {
             return None;
         }
+
         let we_receive = is_answer == self.is_ours();
         match (self.outcome.transfer.as_ref()?.known()?, we_receive) {
             (Transfer::UnderWay, true) => Some("rights-data-coming"),
@@ -198,6 +199,7 @@ impl From<View> for RequestJson {
             text,
             passed_to: told,
         };
+
         Self {
             outcome: RightOutcomeJson::of(&request, transfer, copies_remain),
             person: (!request.is_ours).then(|| request.key().0.long()),

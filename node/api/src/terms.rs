@@ -273,6 +273,7 @@ impl From<View> for AgreementJson {
         };
         let [mine, theirs] = both.map(|step| data_encoding::BASE64.encode(&step.signature));
         let name = view.name.clone();
+
         let ProposalJson {
             proposal,
             who,
@@ -283,6 +284,7 @@ impl From<View> for AgreementJson {
             ended,
             ..
         } = view.into();
+
         Self {
             agreement: agreement.unwrap_or_default(),
             who,
@@ -362,6 +364,7 @@ impl From<Choice> for TermsChoiceJson {
             Standing::Differs => TermsState::Differs,
             Standing::CannotSign => TermsState::CannotSign,
         };
+
         let changes = theirs
             .map(|theirs| changes(&mine.clauses, &theirs))
             .unwrap_or_default();

@@ -23,6 +23,7 @@ pub async fn books(api: &Api) -> Reply<Arc<Books>> {
         if let Some(books) = lazy.made() {
             return Ok(books);
         }
+
         let made = api.system().blocking(move || {
             // Making the books is the peak of the node's memory, so what reading has freed is given
             // back first.

@@ -41,6 +41,7 @@ async fn tell(api: &Api, new: ReportBreach) -> Reply<BreachToldJson> {
         after: None,
     };
     let mut all = BreachToldJson::default();
+
     loop {
         let ((touched, next), peers) = api.run(page.clone()).await?;
         all.untold.extend(

@@ -57,6 +57,7 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
     if api.is_company() {
         return Err(Refusal::AnswersOfPersons {}.into());
     }
+
     let fixed = api.output(List).await?;
     let as_of = as_of.clone();
     let answers = answers.to_vec();
@@ -129,10 +130,12 @@ async fn values(
             named => answers.extend(named.ok().flatten()),
         }
     }
+
     let mut values = Vec::new();
     if missing == Missing::Skipped && api.is_company() {
         return Ok(values);
     }
+
     for Computed { answer, value, .. } in all(api, as_of, &answers).await? {
         match value {
             Ok(value) => values.push((answer, value)),
@@ -183,6 +186,7 @@ pub async fn as_lent(
     if answers.is_empty() {
         return Ok(());
     }
+
     let fixed = api.output(List).await?;
     let grants = api
         .output(Grants {
@@ -192,6 +196,7 @@ pub async fn as_lent(
         })
         .await?
         .items;
+
     for answer in answers {
         let naming = grants
             .iter()
@@ -221,6 +226,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
     ) {
         return Ok(None);
     }
+
     let mut views = Vec::new();
     let as_of = as_of(api);
     for path in paths {
@@ -234,6 +240,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
                 .map(ComputedAnswer::selector)
                 .collect(),
         };
+
         if selectors.is_empty() {
             if let Path::Record(record) = path
                 && record.kind.is_computed()
@@ -243,16 +250,19 @@ pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
                 }
                 .into());
             }
+
             views.extend(
                 api.output(command::Get::new(vec![path.clone()], None))
                     .await?,
             );
             continue;
         }
+
         let mut found = values(api, &as_of, &selectors, Missing::Skipped).await?;
         if found.is_empty() {
             found = values(api, &as_of, &selectors, Missing::Refused).await?;
         }
+
         views.extend(
             found
                 .into_iter()
@@ -267,6 +277,7 @@ pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
     let Some(answer) = ComputedAnswer::parse(path) else {
         return Ok(None);
     };
+
     let fixed = api.output(List).await?;
     let versions = fixed.iter().filter(|one| one.answer == answer).zip(1..);
     let mut views = Vec::from_iter(versions.map(|(one, version)| FieldView {

@@ -31,6 +31,7 @@ pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
     if numbers.is_empty() {
         return Ok(());
     }
+
     let records = with_index(api, move |index| index.unlinked_with_numbers(&numbers)).await?;
     link_records(
         api,

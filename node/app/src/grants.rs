@@ -52,6 +52,7 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         mode,
         terms: request.terms,
     };
+
     let loan = Loan::Unasked {
         peer: lending.peer.clone(),
         purpose: lending.purpose.clone(),
@@ -61,6 +62,7 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         lending: lending.clone(),
         lease,
     };
+
     Ok(crate::terms::lend(
         &api,
         loan,
@@ -88,6 +90,7 @@ async fn grants(
             crate::listings::page(&api, view::stepwise::Grants(direction), page).await?,
         ));
     }
+
     api.answer(view::Grants {
         direction,
         peer,
@@ -112,6 +115,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let mut fields = Vec::new();
     let mut stored = all.clone();
     stored.retain(|selector| !selector.kind().is_computed());
+
     if !stored.is_empty() || all.is_empty() {
         fields = api
             .output(view::Preview {
@@ -121,9 +125,11 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
             })
             .await?;
     }
+
     if let Some(preview) = api.host.hooks.preview {
         preview(&api, missing, &all, &mut fields).await?;
     }
+
     if let Some(peer) = peer
         && as_lent
         && let Some(replace) = api.host.hooks.preview_as_lent
@@ -142,6 +148,7 @@ async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<Gra
             used: Vec::new(),
         });
     }
+
     let (grant, entries, used) = api.output(view::GrantDetail { grant: id }).await?;
     Ok(GrantDetailJson {
         grant: grant.into(),
@@ -162,6 +169,7 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
         let (_, peers) = api.run(command::GiveBack { grant: id.clone() }).await?;
         answer.told = told(peers);
     }
+
     let mut after = None;
     while let Some(sum) = &mut answer.removed {
         let (removed, next) = api
@@ -176,6 +184,7 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
             break;
         }
     }
+
     if answer.removed.is_some_and(|removed| removed > 0) {
         // The removed values leave memory too.
         books::forget(&api).await;
@@ -188,6 +197,7 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let since = read_optional_time(&request.since)?;
     let Page { limit, mut after } = page(request.limit, request.after)?;
     let mut items = Vec::new();
+
     // A step searches only some reports for those since a time, so that other commands get their
     // turn.
     loop {
@@ -204,6 +214,7 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
             .await?;
         items.extend(found.items);
         after = found.next;
+
         if after.is_none() || items.len() == limit {
             items.sort_by_key(|used| used.at);
             return Ok(Items {

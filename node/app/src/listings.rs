@@ -67,6 +67,7 @@ pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
         all.sort_by_key(|one| one.at);
         page.of(all, |one| one.cursor.clone())
     };
+
     Ok(Listing {
         items: items.into_iter().map(|one| one.item).collect(),
         next,
@@ -100,12 +101,14 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
             Dated { cursor, ..one }
         };
         found.extend(part.items.into_iter().map(named));
+
         if let Some(place) = found
             .iter()
             .position(|one| Some(&one.cursor) == page.after.as_ref())
         {
             found.drain(..=place);
         }
+
         after = part.next;
         if after.is_none() || found.len() > page.limit {
             return Ok(page.of(found, |one| one.cursor.clone()));

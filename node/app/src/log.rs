@@ -38,6 +38,7 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
         };
         json.insert(name.to_owned(), count.map_or(text.into(), Value::from));
     }
+
     (
         Messages::of(Lang::English).text(msg!(id, ..known)),
         LineJson {
@@ -124,6 +125,7 @@ async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson
         .into_iter()
         .map(|(log, seq, hash)| (log, HeadJson { seq, hash }))
         .collect();
+
     Ok(VerifiedJson {
         ok: verified.ok,
         entries: verified.entries,

@@ -154,6 +154,7 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
     if api.is_company() {
         return Err(NodeRefusal::MarketBackupOfCompany {}.into());
     }
+
     let mut chosen = Vec::new();
     for typed in [request.market]
         .into_iter()
@@ -161,6 +162,7 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
     {
         chosen.push(MarketUrl::parse(&typed).ok_or(NodeRefusal::BadMarket {})?);
     }
+
     let chosen = chosen.into_iter().unique().collect_vec();
     if chosen.len() > MARKETS_MAX {
         return Err(Refusal::TooManyMarkets {
@@ -168,6 +170,7 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
         }
         .into());
     }
+
     api.to_its_end(|api| async move { choose(&api, chosen).await })
         .await?;
     market_backup(api, ShowMarketBackup::new()).await
@@ -200,6 +203,7 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
             }
             .into());
         }
+
         let found = place.version().await?;
         let replica = plan.replica(market);
         replica.version = replica.version.max(found.next_era());
@@ -237,6 +241,7 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
             replica.version = plan.replica(first).version;
             replica.is_tentative |= is_new;
         }
+
         restored.save(api).await?;
         api.change_row(move |row: &mut IsRenewed| *row = was_renewed)
             .await?;
@@ -269,6 +274,7 @@ async fn stop(api: &Api) -> Reply<()> {
         plan.chosen.clear();
         plan.save(api).await?;
     }
+
     // The answer names a market that has not confirmed, and the task tries it again.
     let _ = tend(api).await;
     api.event_buffer().changes.wake_own();
@@ -318,6 +324,7 @@ async fn tend(api: &Api) -> Reply<()> {
     let Ok(mut plan) = Plan::load(api).await else {
         return Ok(());
     };
+
     let targets = targets(api, &plan).await?;
     let mut outcome = Ok(());
     if !targets.is_empty() && api.row::<IsRenewed>().await?.0 {
@@ -325,6 +332,7 @@ async fn tend(api: &Api) -> Reply<()> {
             outcome = renewal::renew(api, &mut plan, market).await.and(outcome);
         }
     }
+
     renewal::delete_leftovers(api, &mut plan, &targets)
         .await
         .and(outcome)

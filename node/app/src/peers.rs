@@ -164,6 +164,7 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
             .map(|peer| peer_json(&api, peer))
             .collect());
     }
+
     let mut peers = Vec::<PeerJson>::new();
     let mut after = None;
     loop {
@@ -320,6 +321,7 @@ async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
                         .map(|peer| peer_json(&api, peer)),
                 );
             }
+
             if after.is_none() {
                 return Ok(Items::all(peers));
             }

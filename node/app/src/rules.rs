@@ -88,6 +88,7 @@ async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
         Some(name) => Some(petname(&api, name).await?),
         None => None,
     };
+
     let rule = Rule {
         lends: new.action == RuleAction::Lend,
         peer,
@@ -114,6 +115,7 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
         }
         .into());
     }
+
     api.run(command::Remove {
         path: path(&format!("rule/{id}"))?,
     })

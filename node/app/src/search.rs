@@ -78,6 +78,7 @@ async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
             has_more,
         )
     };
+
     Ok(Items {
         items,
         next: has_more.then(|| end.to_string()),

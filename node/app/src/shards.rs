@@ -53,6 +53,7 @@ impl FromRequestParts<Api> for Others {
                 ..Self::default()
             });
         };
+
         Ok(Self {
             own,
             clients: clients(api)?,
@@ -142,6 +143,7 @@ impl Others {
         if self.is_empty() {
             return own;
         }
+
         let mut at = Positions::read(page.after.as_deref());
         let url = self.url().with("limit", &page.limit.to_string());
         let from = |shard| {
@@ -164,6 +166,7 @@ impl Others {
                 .map(|(shard, page)| (shard, VecDeque::from(page.items))),
         );
         let mut items = Vec::new();
+
         while items.len() < page.limit
             && let Some((shard, rest)) = rests
                 .iter_mut()
@@ -173,6 +176,7 @@ impl Others {
             at.0.insert(*shard, rest[0].id().to_owned());
             items.extend(rest.pop_front());
         }
+
         Items {
             items,
             next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty()))
@@ -207,6 +211,7 @@ impl Others {
             // A call ends by itself when its shard goes down, so a long one may take its time.
             calls.push(client.exchange(method, url, body, IMPORT_DEADLINE));
         }
+
         let answers = join_all(calls).await.into_iter().zip(shards);
         let read = answers.filter_map(|(answer, shard)| {
             Some((

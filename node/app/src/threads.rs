@@ -77,6 +77,7 @@ pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> 
             text,
         })
         .await?;
+
     // A peer that is online has taken it or turned it away by now.
     let mut page = api
         .output(Show {

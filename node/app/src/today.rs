@@ -85,6 +85,7 @@ mod tests {
         marks.add(1, Some(today.plus(1)), today);
         marks.add(2, None, today.plus(2));
         assert_eq!(marks.0, [(2, None), (0, None)]);
+
         for item in (3..).take(MARKS_MAX - 1) {
             marks.add(item, None, today);
         }

@@ -28,6 +28,7 @@ async fn answers(session: &Session, _: NoArgs) -> Done {
     else {
         return say("answers-for-companies");
     };
+
     let day = first
         .as_of
         .parse()
@@ -47,6 +48,7 @@ fn row(item: &ComputedAnswerJson) -> Row {
     let Some(answer) = ComputedAnswer::parse(&item.path) else {
         return Row::new();
     };
+
     let value = item
         .value
         .as_ref()

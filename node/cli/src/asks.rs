@@ -104,9 +104,11 @@ impl NewAskArgs {
             mode,
             terms,
         } = self;
+
         if selectors.is_empty() && optional.is_empty() {
             return Err(CliError::usage("cli-nothing-asked"));
         }
+
         let purpose = typed_purpose(&purpose)?;
         let until = Until { until }.end()?;
         Ok(SendAsk {
@@ -141,6 +143,7 @@ async fn ask(session: &Session, args: AskArgs) -> Done {
         "ask-sent"
     };
     say(msg!(id, ask = answer.ask, peer = request.peer))?;
+
     if request.mode.is_none()
         && request
             .selectors
@@ -187,6 +190,7 @@ async fn asks(session: &Session, args: AsksArgs) -> Done {
     if let Some(AsksAction::Show { ask }) = args.action {
         return show(session, &ask).await;
     }
+
     let direction = args
         .incoming
         .then_some(AskWay::In)
@@ -245,6 +249,7 @@ async fn show(session: &Session, id: &str) -> Done {
     } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
     values.extend(unset.iter().map(|selector| no_value_yet(selector)));
+
     if !values.is_empty() {
         print("")?;
         let leaving = translate(msg!("would-leave", peer = &ask.peer));
@@ -255,6 +260,7 @@ async fn show(session: &Session, id: &str) -> Done {
         print(&format!("{leaving} {who}"))?;
         show_table(values_table(&values))?;
     }
+
     if is_ours_to_answer(&ask) {
         // An optional field needs its own yes, so the suggested command leaves it out.
         let mut lent = lendable(&ask, &unset);
@@ -279,6 +285,7 @@ async fn with_alike(
     if is_json() {
         return Ok(detail);
     }
+
     let ask = &detail.ask;
     let mut items = Vec::new();
     for alike in &detail.alike {
@@ -302,9 +309,11 @@ async fn with_alike(
             items.push(SetItemJson::new(selector, value));
         }
     }
+
     if items.is_empty() {
         return Ok(detail);
     }
+
     session.json(SetFields::new(items)).await?;
     session.call(ShowAsk::new(&ask.ask)).await
 }
@@ -396,6 +405,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let consent = args.consent;
     let until = args.until.end()?;
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
+
     // An ask that has ended is refused before any question.
     if detail.ask.state != AskState::Open {
         return Err(Refusal::AskIsOver {
@@ -407,6 +417,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if let Some(agent) = &detail.agent {
         return answer_assistant(session, &detail, agent, args).await;
     }
+
     let peer = safe_text(&detail.ask.peer);
     let mut unproven = None;
     if !consent.yes {
@@ -416,6 +427,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         unproven = Some(shown::unproven(&known));
         say_who_asks(&detail.ask);
     }
+
     let under = if args.terms.is_none() && !is_json() {
         detail.under.as_ref()
     } else {
@@ -433,6 +445,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         note_lines(crate::recipients::asked(&detail.ask));
         note_flags(&detail.flags);
     }
+
     let AskDetailJson {
         ask, mut values, ..
     } = with_alike(session, detail, consent.is_asked()).await?;
@@ -441,6 +454,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if chosen.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
+
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
     let missing = unset
         .iter()
@@ -452,6 +466,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         // Reading it fails, and says what it lacks.
         session.json(ReadFields::new([answer])).await?;
     }
+
     if let Some(first) = missing.first() {
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_chosen(selector));
@@ -462,6 +477,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
                 &session.call(ShowPeer::new(&peer)).await?.id,
             );
         }
+
         let missing = missing
             .iter()
             .map(|one| if one == first { path.as_str() } else { *one })
@@ -475,12 +491,14 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         );
         return Err(CliError::failed(Code::NotFound, message));
     }
+
     if consent.has_reader() {
         values.retain(|value| is_chosen(leaves_as(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
             values.extend(unset.map(|selector| no_value_yet(selector)));
         }
+
         let end = until.timestamp().or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
         let unproven = match unproven {
@@ -493,6 +511,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         };
         grants::show_leaving(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
+
     consent.confirm(msg!("grant-ask", peer)).await?;
     let request = AnswerAsk::new(args.ask)
         .only(chosen)
@@ -508,12 +527,14 @@ pub async fn say_waiting(session: &Session) {
     if is_json() || !asking::has_terminal() {
         return;
     }
+
     let Ok(asks) = session
         .call(ListAsks::new().direction(AskWay::In).limit(500))
         .await
     else {
         return;
     };
+
     let open = asks
         .items
         .iter()
@@ -547,6 +568,7 @@ fn say_who_asks(ask: &AskJson) {
         (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
         (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
     ];
+
     note(&String::from_iter(
         lines
             .into_iter()
@@ -569,6 +591,7 @@ pub async fn choose(
     if !only.is_empty() {
         return Ok(only);
     }
+
     let mut chosen = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
@@ -577,6 +600,7 @@ pub async fn choose(
             notice(msg!("answer-left-out", selector));
             continue;
         }
+
         let lent = match (item.delicate, consent.yes) {
             (true, true) => {
                 remark(msg!("answer-delicate-left-out", selector));
@@ -588,6 +612,7 @@ pub async fn choose(
                 item.required || ask_yes_no(msg!("answer-optional-ask", selector)).await?
             }
         };
+
         if lent {
             chosen.push(selector.to_owned());
         }
@@ -631,6 +656,7 @@ async fn answer_assistant(
         }
         .into());
     }
+
     let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = end);
     if detail.values.is_empty() {
         return Err(CliError::failed(
@@ -638,6 +664,7 @@ async fn answer_assistant(
             msg!("agent-no-values", ..facts),
         ));
     }
+
     let mut only = choose(ask, &[], args.only.clone(), consent).await?;
     only.retain(|path| {
         args.only.contains(path) || detail.values.iter().any(|value| value.path == *path)
@@ -645,6 +672,7 @@ async fn answer_assistant(
     if only.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
+
     if consent.has_reader() {
         let values = detail
             .values
@@ -663,6 +691,7 @@ async fn answer_assistant(
             goes_to(&agent.runs_at)
         ));
     }
+
     consent.confirm(msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
@@ -671,6 +700,7 @@ async fn answer_assistant(
         }
         asking::require_yes(msg!("agent-longer-ask", ..facts)).await?;
     }
+
     let request = AnswerAsk::new(&ask.ask)
         .only(only)
         .until(until)

@@ -71,6 +71,7 @@ pub async fn before(session: &Session, verb: &str) -> Done {
     if UNASKED.contains(&verb) || assistant_folders::folders(&session.home).next().is_none() {
         return Ok(());
     }
+
     if session
         .client
         .call(ListAgents::new())
@@ -141,6 +142,7 @@ async fn list(session: &Session) -> Done {
     let Some(first) = agents.first() else {
         return say_with_try("agent-none");
     };
+
     for agent in &agents {
         print(&format!(
             "{}\n  {}",
@@ -166,6 +168,7 @@ fn show(agent: &AgentJson) -> Done {
         say_apart(id)?;
         print(&lines)?;
     }
+
     say_apart("agent-lines-restart")?;
     say(msg!("agent-sandbox", socket = &agent.socket))
 }

@@ -53,6 +53,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
     if to == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
+
     let file = NewFile::begin(
         to,
         if args.force {
@@ -61,6 +62,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
             ExistingFile::Kept
         },
     )?;
+
     let download = session
         .client
         .download(DownloadBackup::new())
@@ -77,6 +79,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
         .header(BACKUP_TIME_HEADER)
         .unwrap_or_default()
         .to_owned();
+
     if !Space::fits(
         directory_of(to),
         number(CONTENT_LENGTH.as_str()),
@@ -87,6 +90,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
             msg!("cli-backup-no-room", file = to.display()),
         ));
     }
+
     let size_bytes = files::receive(session, download, file, to).await?;
     let shown = to.display().to_string();
     end_if_json(&BackupJson {
@@ -96,6 +100,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
         at: &at,
     })?;
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
+
     say(msg!(
         "backup-done",
         file = shown,

@@ -188,6 +188,7 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
         "documents-none"
     };
     let mut pages = session.list(request, &args.page);
+
     let all = pages
         .answer_or(if args.due {
             "documents-none-due"
@@ -202,6 +203,7 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
         .find(|one| Worded::new(one, locale()).is_alarming());
     let id = short_id(&warned.unwrap_or(&all[0]).document);
     print("")?;
+
     let notes = [
         (
             "documents-guess-sign",
@@ -224,6 +226,7 @@ fn row(one: &DocumentJson) -> Row {
     };
     let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
     let money = |amount| locale().money(number(amount), one.currency.as_text());
+
     let paid = match (&one.payment, one.state) {
         (Some(payment), state) if state == BillState::Paid || one.is_guessed("paid_by") => {
             marked("paid_by", payment.date.clone())
@@ -243,6 +246,7 @@ fn row(one: &DocumentJson) -> Row {
     };
     let has_rest = Worded::new(one, locale()).has_other_rest() || one.state == BillState::Credit;
     let left = if has_rest { one.left.as_deref() } else { None };
+
     let remark = match one.subtype {
         _ if one.maybe_part_of.is_some() => translate("documents-short-maybe-part"),
         Some(sort @ (Subtype::Unread | Subtype::PriceNotice)) => {
@@ -313,6 +317,7 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
             )
         });
         print("")?;
+
         print_table(
             papers
                 .chain(payments)
@@ -385,6 +390,7 @@ async fn correct(session: &Session, document: &str, values: Values) -> Done {
         category,
         direct_debit,
     } = values;
+
     let typed = [
         amount,
         payable,
@@ -416,6 +422,7 @@ async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent
             .chain([one.confirming_id()])
             .for_each(|id| note(&one.text(id)));
     }
+
     consent.confirm("documents-confirm-ask").await?;
     let done = if undo {
         "documents-unconfirmed"
@@ -442,6 +449,7 @@ async fn accept(session: &Session, consent: Consent) -> Done {
         }
         consent.confirm("documents-accept-ask").await?;
     }
+
     let ids = waiting
         .iter()
         .flat_map(DocumentJson::waiting_ids)

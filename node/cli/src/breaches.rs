@@ -50,6 +50,7 @@ async fn breach(session: &Session, args: BreachArgs) -> Done {
         .or(args.dry_run)
         .required_by_node(session)
         .await?;
+
     if consent.is_asked() {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?
             .untold
@@ -59,6 +60,7 @@ async fn breach(session: &Session, args: BreachArgs) -> Done {
             .confirm(msg!("watching-ask", count = touched, text = &args.text))
             .await?;
     }
+
     json_or_show(&report(args.dry_run).await?, say_touched)?;
     if args.dry_run {
         Ok(())
@@ -96,6 +98,7 @@ async fn breaches(session: &Session, args: ListingArgs<Action>) -> Done {
     if let Some(Action::Done { id }) = args.action {
         return session.order(CloseBreach { id }, "watching-done").await;
     }
+
     let mut pages = session.list(ListBreaches::new(), &args.page);
     pages
         .answer_or("watching-none")
@@ -131,6 +134,7 @@ fn show(breach: &BreachJson) -> Done {
         lines.extend(breach.still_lent.first().map(|_| "watching-take-back"));
         lines.extend(["watching-access", "watching-erase", "watching-close"]);
     }
+
     lines
         .iter()
         .try_for_each(|id| print(&format!("  {}", translate(msg!(id, ..facts)))))

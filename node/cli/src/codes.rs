@@ -91,6 +91,7 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     let text = safe_text(code.drawn());
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     end_if_json(&answer)?;
+
     if review::to_mention(session)
         .await
         .codes
@@ -99,6 +100,7 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     {
         return pictures.show(format!("{text}\n"), "code-too-small");
     }
+
     let how = translate(msg!("code-how", id = &code.id));
     let reach = translate(format!("code-reach-{}", code.reach));
     let risk = code
@@ -124,6 +126,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
     if is_json() {
         return Ok(());
     }
+
     let codes = session.call(ListCodes::new()).await?.items;
     let dead = Vec::from_iter(
         codes
@@ -153,6 +156,7 @@ async fn replace(session: &Session, consent: &Consent) -> Done {
             old = short_form(old)
         ))?;
     }
+
     say(if codes.is_empty() {
         "code-replaced-none"
     } else {
@@ -199,6 +203,7 @@ fn row(code: &CodeJson) -> Row {
         .into_iter()
         .chain(risk)
         .join(", ");
+
     row! {
         "code-column-id" => short_form(&code.id),
         "column-since" => utc_day(&code.made),

@@ -67,6 +67,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             "collect-records" => one.records,
         }
     })?;
+
     for folder in &folders {
         if !folder.readable {
             say(msg!("collect-unreadable", folder = &folder.folder))?;
@@ -88,6 +89,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             ))?;
         }
     }
+
     note_more(pages.rest());
     Ok(())
 }

@@ -146,6 +146,7 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             .show(empty, row)
             .await;
     };
+
     let (request, done) = match action {
         Action::Find { text } => return find(session, &text.join(" ")).await,
         Action::Update { from } => return update(session, from).await,
@@ -236,6 +237,7 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     if let Some(done) = done {
         say(msg!(done, ..facts))?;
     }
+
     show(&company)?;
     if let Some(other) = company.namesakes.first() {
         say(msg!("companies-namesake", other, ..facts))?;
@@ -243,6 +245,7 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     if who.needs_country {
         say(msg!("companies-next-country", ..facts))?;
     }
+
     let next = if who.peer.is_some() || who.is_confirmed() {
         "companies-next-ask"
     } else {
@@ -330,6 +333,7 @@ async fn confirm_merge(
         }
         notice(msg!("companies-merge-undo", who = &merged.who.handle));
     }
+
     consent.confirm("companies-merge-ask").await?;
     Ok(request.dry_run(false))
 }
@@ -350,12 +354,14 @@ async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> Done {
             }
             notice("unsubscribe-learns");
         }
+
         consent.confirm(msg!("unsubscribe-ask", ..facts)).await?;
         let hosts = offer.lists.iter().map(|list| &list.host).collect_vec();
         answer = session
             .json(Unsubscribe::new(&offer.id).hosts(hosts))
             .await?;
     }
+
     match json_or::<UnsubscribeJson>(&answer)?.state {
         UnsubscribeState::Unsubscribed => say(msg!("unsubscribe-done", ..facts)),
         UnsubscribeState::Offered => say(msg!("unsubscribe-changed", ..facts)),
@@ -456,10 +462,12 @@ async fn find(session: &Session, text: &str) -> Done {
     if list.companies == 0 {
         return Err(CliError::failed(Code::NotFound, "companies-no-list"));
     }
+
     end_if_json(&answer)?;
     let Some(first) = list.items.first() else {
         return say(msg!("companies-not-listed", name = text));
     };
+
     print_table(&list.items, |listed| {
         row! {
             "companies-company" => listed.company,
@@ -468,6 +476,7 @@ async fn find(session: &Session, text: &str) -> Done {
             "companies-thing-address" => one_line(&listed.address),
         }
     })?;
+
     if list.found > list.items.len() {
         say(msg!(
             "import-and-more",
@@ -485,6 +494,7 @@ async fn update(session: &Session, mut from: Option<String>) -> Done {
     {
         from = Some(canonical(file).at_path(file)?.display().to_string());
     }
+
     let list = session.answer(UpdateDirectory { from }).await?;
     say(msg!(
         "companies-updated",
@@ -500,6 +510,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     for path in paths {
         std::fs::metadata(path).at_path(path)?;
     }
+
     let mut files = FileQueue::behind(paths);
     while let Some(file) = files.next().await? {
         match file.content {
@@ -509,6 +520,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
             _ => {}
         }
     }
+
     if let Some(name) = paths.first().map(|path| last_part(path)) {
         if survey.mails == 0 {
             return Err(no_mail(&name));
@@ -517,6 +529,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
             .await
             .explained(session)?;
     }
+
     let mut answer = session.json(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = answers::items(&answer)?;
     let count = all.len();
@@ -534,6 +547,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     if count > 0 {
         say(msg!("companies-discovered", count, new = new.len()))?;
     }
+
     say(if count == 0 {
         "companies-none"
     } else {

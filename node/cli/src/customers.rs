@@ -57,6 +57,7 @@ async fn customers(session: &Session, args: CustomersArgs) -> Done {
     if let Some(to) = &args.csv {
         return write(session, to, search, purpose).await;
     }
+
     let empty = match (&search, &purpose) {
         (None, None) => "customers-empty",
         (Some(_), None) => "customers-empty-search",
@@ -99,6 +100,7 @@ async fn write(
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
+
     let loses_a_sign = |cell: &str| {
         cell.starts_with(['0', '+'])
             && cell.len() > 1
@@ -107,6 +109,7 @@ async fn write(
     if csv.split([',', ';', '\r', '\n']).any(loses_a_sign) {
         crate::terminal::screen::notice("downloads-zeros");
     }
+
     json_or_say(
         &answer,
         msg!(done, count = recorded.rows, file = to.display()),
@@ -127,6 +130,7 @@ fn row(one: &ListedCustomerJson) -> Row {
             let things = plain(&labels(locale(), &loan.selectors).join(", "));
             return format!("{things} ({})", purpose_name(&loan.purpose));
         }
+
         let values = loan.values.iter().map(|one| {
             let value = things::written(locale(), &one.selector, one.r#type.as_str(), &one.value);
             match ComputedAnswer::parse(&one.selector) {
@@ -144,6 +148,7 @@ fn row(one: &ListedCustomerJson) -> Row {
             None => values,
         }
     };
+
     let lends = if one.state.is(PeerState::Closed) {
         translate("customers-closed")
     } else if one.paused {
@@ -185,6 +190,7 @@ async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
             if one.more {
                 names.push(translate("customers-more"));
             }
+
             row! {
                 "customers-column-id" => short_form(&one.download),
                 "column-at" => one.at,

@@ -69,6 +69,7 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
     if let Some(folder) = &shown.before_restore {
         say(msg!("backups-restored", folder))?;
     }
+
     let Some(folder) = &shown.folder else {
         return if shown.market.is_some() {
             Ok(())
@@ -76,6 +77,7 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
             say("backups-none")
         };
     };
+
     say(msg!(
         "backups-daily",
         days = shown.keep.unwrap_or_default(),
@@ -93,6 +95,7 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
             "backups-column-until" => one.until,
         }
     })?;
+
     if let Some(why) = &shown.problem {
         say(msg!("node-backup-folder", why, folder))?;
     }
@@ -112,6 +115,7 @@ async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
         notice(msg!("market-backup-who", host = market.host()));
         notice("market-backup-words");
     }
+
     consent.confirm("market-backup-ask").await?;
     show_market(
         &session
@@ -129,6 +133,7 @@ fn show_market(kept: &MarketBackupJson) -> Done {
             kept = u64::from(kept.last.is_some())
         ))?;
     }
+
     kept.also
         .iter()
         .try_for_each(|market| say(msg!("market-backup-also", market)))?;
@@ -138,6 +143,7 @@ fn show_market(kept: &MarketBackupJson) -> Done {
             peers = kept.shortened.join(", ")
         ))?;
     }
+
     kept.deleting
         .iter()
         .try_for_each(|market| say(msg!("market-backup-deleting", market)))

@@ -114,9 +114,11 @@ fn show(device: &DeviceJson) -> Done {
             indented(status.into())?;
         }
     }
+
     if device.unlisted > 0 {
         indented(msg!("devices-unlisted", count = device.unlisted))?;
     }
+
     for detail in &device.newer {
         let line = format!("{} {}", detail.path, for_shell(&detail.value));
         indented(msg!(

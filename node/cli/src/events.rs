@@ -39,12 +39,14 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
             events = known.join(", ")
         )));
     }
+
     let mut events = session.client.watch_all().await.explained(session)?;
     remark("watch-begins");
     while let Some(event) = events.next().await.explained(session)? {
         let Ok(json) = serde_json::from_str::<Value>(&event.data) else {
             continue;
         };
+
         let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
         if is_json() {
             print_json(&json)?;
@@ -59,6 +61,7 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
             }
             print(&words)?;
         }
+
         match &args.until {
             Some(name) if event.event == *name => return Ok(()),
             // Exit code 0 means that the event came, so keep waiting even if nobody reads stdout.
@@ -75,6 +78,7 @@ fn sentence(event: &EventJson, mut told: Value) -> String {
     let id = format!("event-{}", name.replace('_', "-"));
     let selectors = event.selectors.join(", ");
     told["selectors"] = selectors.as_str().into();
+
     // What a peer lends or reads is named by its selectors.
     let facts = Facts::of_json(&told)
         .or_text("path", selectors)

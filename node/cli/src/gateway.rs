@@ -138,6 +138,7 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             let Some(secret) = added.webhook_secret else {
                 return Ok(());
             };
+
             say("systems-added-secret")?;
             print(&secret)
         }
@@ -160,6 +161,7 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             let Some(secret) = changed.webhook_secret else {
                 return Ok(());
             };
+
             say("systems-added-secret")?;
             print(&secret)?;
             changed
@@ -173,6 +175,7 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             } else if known.iter().all(|known| known.system != name) {
                 return Err(Refusal::NoSystem { name }.into());
             }
+
             consent
                 .confirm(msg!("systems-remove-ask", name = &name))
                 .await?;

@@ -89,6 +89,7 @@ async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> 
             shown::unproven(&giver)
         ));
     }
+
     consent.confirm(message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
     let gift = session.answer(AcceptGift::new(gift.id, kind)).await?;
@@ -106,6 +107,7 @@ async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
         };
         say(message(id, &gift))?;
     }
+
     if gift.records > 0 {
         say(message("gifts-to-remove", &gift))
     } else {

@@ -96,6 +96,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
             most_s = LEASE_MAX.as_secs()
         )));
     }
+
     // A wrong mode is refused before the values are shown under it.
     check_answer_mode(mode, &args.selectors)?;
     if !consent.yes || !is_json() {
@@ -110,6 +111,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
             .call(PreviewGrant::new(&args.selectors).peer(&args.peer))
             .await?;
         consent.required()?;
+
         show_leaving(
             recipient,
             &preview.items,
@@ -119,6 +121,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
             consent,
         )?;
     }
+
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
     consent.confirm(msg!(question, peer = &args.peer)).await?;
@@ -129,6 +132,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
     let answer = session
         .answer(request.lease_s(lease.map(|lease| lease.as_secs())))
         .await?;
+
     // A refusal arrives together with the confirmation that the gift was delivered.
     if is_gift
         && session
@@ -174,6 +178,7 @@ pub fn show_leaving(
     } else {
         draw(table)
     });
+
     if values.len() > VALUES_SHOWN {
         // The node caps the preview of a column, so there may be more values.
         let id = if values.len() < PREVIEW_MAX_VALUES {
@@ -183,6 +188,7 @@ pub fn show_leaving(
         };
         lines.push(translate(msg!(id, count = values.len() - VALUES_SHOWN)));
     }
+
     lines.push(translate(msg!(
         "leaving-purpose",
         purpose = purpose_name(purpose)
@@ -206,6 +212,7 @@ pub fn show_leaving(
     if has_answer {
         lines.push(translate("answers-leaving"));
     }
+
     let text = lines.join("\n");
     if consent.is_asked() || is_json() {
         note(&text);
@@ -234,6 +241,7 @@ pub fn say_granted(answer: GrantedJson) -> Done {
     if is_gift {
         say(msg!("gift-needs-yes", ..facts))?;
     }
+
     say(msg!(
         if is_gift {
             "gift-stop"
@@ -242,6 +250,7 @@ pub fn say_granted(answer: GrantedJson) -> Done {
         },
         ..facts
     ))?;
+
     answer
         .answers_grant
         .map_or(Ok(()), |grant| say(msg!("answers-own-loan", grant)))
@@ -380,6 +389,7 @@ async fn grants(session: &Session, args: GrantsArgs) -> Done {
     if let Some(GrantsAction::Show { grant }) = args.action {
         return show(session, &grant).await;
     }
+
     let direction = args
         .given
         .then_some(GrantDirection::Given)
@@ -409,6 +419,7 @@ async fn show(session: &Session, id: &str) -> Done {
     } else {
         grant.ended_at
     };
+
     print_properties(&row! {
         "column-grant" => short_form(&grant.grant),
         "column-peer" => grant.peer,
@@ -428,6 +439,7 @@ async fn show(session: &Session, id: &str) -> Done {
         "column-uses" => uses(&grant.direction, grant.uses, used.iter().any(|report| report.kept)),
         "column-agreement" => grant.agreement,
     })?;
+
     if !grant.is_held() {
         crate::recipients::reached(&grant.peer, &grant.recipients)
             .iter()
@@ -441,6 +453,7 @@ async fn show(session: &Session, id: &str) -> Done {
         print("")?;
         show_table(used_table(&used))?;
     }
+
     let shown_uses = used
         .iter()
         .map(|report| report.count)
@@ -465,6 +478,7 @@ fn used_table(reports: &[UsedJson]) -> Table {
         )
     }
     let mut read: Vec<(&UsedJson, u64)> = Vec::new();
+
     for report in reports {
         match read.iter_mut().find(|(other, _)| key(other) == key(report)) {
             // The newest come last.
@@ -472,6 +486,7 @@ fn used_table(reports: &[UsedJson]) -> Table {
             None => read.push((report, report.count)),
         }
     }
+
     tabulate(&read, |&(last, count)| {
         let mut times = uses(&last.direction, count, last.kept);
         if last.downloaded {
@@ -483,6 +498,7 @@ fn used_table(reports: &[UsedJson]) -> Table {
         if let Some(reason) = &last.reason {
             times = format!("{times} ({reason})");
         }
+
         row! {
             "column-peer" => last.peer,
             "column-path" => last.path,

@@ -57,6 +57,7 @@ pub async fn import(
     if args.how {
         return how::show(&args);
     }
+
     let mut batch = Batch::new(session, &args);
     let (all, failed) = batch.bring().await?;
     // Without `--json`, each failure was printed already.
@@ -70,6 +71,7 @@ pub async fn import(
     let Some(mut all) = all else {
         return failed.and(Err(CliError::failed(Code::Invalid, "cli-import-no-file")));
     };
+
     if !is_json() {
         show(&args, &all)?;
         if let Some(count) = all.numbered {
@@ -79,6 +81,7 @@ pub async fn import(
             after_payments.await?;
         }
     }
+
     // No confirmation can release these, so there is no prompt. They were listed with the skipped
     // parts.
     let about_others: Vec<HeldBackJson> = all
@@ -109,10 +112,12 @@ pub async fn import(
             &typed_again(&args),
         ))?;
     }
+
     all.held_back.extend(about_others);
     if is_json() {
         print_json(&all)?;
     }
+
     let skipped = all.skipped.len();
     failed?;
     if args.strict && skipped > 0 {
@@ -157,6 +162,7 @@ fn typed_again(args: &ImportArgs) -> String {
     if args.me {
         again.push("--me".to_owned());
     }
+
     let map = args.map.as_ref().map(|path| path.display().to_string());
     for (option, word) in [
         ("--kind", &args.kind),
@@ -220,6 +226,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     if let Some(mails) = answer.mails {
         say(msg!("companies-mail-read", count = mails))?;
     }
+
     let added = if args.dry_run {
         "import-would-add"
     } else {
@@ -233,6 +240,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     let (new, old): (Vec<_>, Vec<_>) = brought
         .iter()
         .partition(|item| item.state == BroughtState::New);
+
     for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
         if count > 0 {
             say(msg!(
@@ -243,6 +251,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
             ))?;
         }
     }
+
     // Held-back records count as unchanged, but are reported separately.
     let unchanged = if answer.held_back.is_empty() {
         answer.unchanged.saturating_sub(answer.stay_removed)
@@ -258,16 +267,19 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
             say(msg!(id, count, is_all))?;
         }
     }
+
     if let Some(count) = answer.originals
         && !args.dry_run
     {
         say(msg!("files-returned", count))?;
     }
+
     if let Some(count) = answer.other_papers
         && answer.new > 0
     {
         say(msg!("import-other-papers", count))?;
     }
+
     match brought {
         _ if args.dry_run => say("import-dry")?,
         _ if answer.format == "mail" => say("companies-next-list")?,
@@ -279,6 +291,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
             kind => say(msg!("import-look-at-kind", kind))?,
         },
     }
+
     show_tables(args, answer)?;
     show_skipped(args, answer)
 }
@@ -340,6 +353,7 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
     if skipped.is_empty() {
         return Ok(());
     }
+
     say(msg!("import-left-out", count = skipped.len()))?;
     print_table(skipped.iter().take(SKIPPED_SHOWN), skipped_row)?;
     if skipped.len() > SKIPPED_SHOWN {
@@ -397,6 +411,7 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
     let Some(beginning) = ImportId::beginning(id) else {
         return Ok(None);
     };
+
     let mut after = None;
     let is_named = |one: &ImportJson| {
         ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning))
@@ -428,6 +443,7 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
             .confirm(msg!("import-mailed-ask", what))
             .await?;
     }
+
     let undone = |yes: bool| session.call_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
     let mut answer = undone(args.yes).await?;
     let is_held = !answer.held_back.is_empty();
@@ -453,6 +469,7 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
             &again,
         ))?;
     }
+
     let gone = if mailed.is_some() {
         "import-mailed-undone"
     } else {
@@ -464,6 +481,7 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
         ("import-kept", answer.kept),
     ];
     counts.retain(|(_, count)| *count > 0);
+
     if is_json() {
         print_json(&answer)?;
     } else if counts.is_empty() && answer.held_back.is_empty() {
@@ -473,6 +491,7 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
             .into_iter()
             .try_for_each(|(id, count)| say(msg!(id, count)))?;
     }
+
     if args.strict && !answer.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
     }

@@ -82,6 +82,7 @@ async fn search(session: &Session, args: SearchArgs) -> Done {
             "column-record" => record,
         }
     };
+
     let empty = if args.from.is_some() {
         "search-nothing-lent"
     } else {
@@ -122,6 +123,7 @@ async fn query(session: &Session, args: QueryArgs) -> Done {
     if is_json() || rows.is_empty() {
         return json_or_say(&answer, "query-nothing");
     }
+
     let first = rows[0];
     let cell = |value: &Value| {
         if value.is_null() {
@@ -161,6 +163,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
         }
         return contracts(session, &args.page).await;
     }
+
     let is_spending = what == "spend";
     let is_health = what == "steps" || AVERAGED.contains(&what);
     let is_measured = is_health || what == "energy";
@@ -173,6 +176,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let period = period(&args.since, &args.until)?;
     let mut pages = session.list(period.list_sums().by(by).of(what), &args.page);
     let sums = pages.answer().await?;
+
     let beside = async |of: &str| match what {
         "spend" => session
             .call(period.list_sums().by(by).of(of))
@@ -182,6 +186,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     };
     let left_out = beside(LEFT_OUT).await?;
     let income = beside(INCOME).await?;
+
     if sums.is_empty() && left_out.is_empty() && income.is_empty() {
         let id = if is_whole && args.page.after.is_none() {
             what
@@ -190,6 +195,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
         };
         return say(format!("insights-none-{id}"));
     }
+
     let charts = Charts { by };
     let overview = session.call(ShowInsights::new()).await?;
     let mut parts = Vec::new();
@@ -207,6 +213,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
                 parts.push(format!("{title}.\n{line}"));
             }
         }
+
         if sums.iter().any(|sum| sum.group == IN_BED) {
             parts.push(translate("insights-in-bed-only"));
         }
@@ -235,6 +242,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
                 .iter()
                 .map(|series| charts.spent(series, group)),
         );
+
         if is_spending {
             parts.push(translate(if sums.is_empty() {
                 "insights-nothing-spent"
@@ -244,17 +252,20 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
             if sums.iter().any(|sum| sum.group == CARD) {
                 parts.push(translate("insights-card"));
             }
+
             parts.extend(Series::by_unit(&income).iter().map(total_income));
             parts.extend(charts.left_out(&left_out, false));
             parts.push(translate("insights-next-payments"));
         }
     }
+
     if overview.skipped > 0 {
         parts.push(translate(msg!(
             "insights-skipped",
             count = overview.skipped
         )));
     }
+
     print(&parts.join("\n\n"))?;
     note_more(pages.rest());
     Ok(())
@@ -288,6 +299,7 @@ impl Charts {
         if series.unit.is_empty() {
             title = format!("{title} {}", translate("insights-no-currency"));
         }
+
         let spent = translate("insights-column-spent");
         let chart = self.money_bars(series, &spent, group_title, |group| {
             group_name(locale(), group)
@@ -355,9 +367,11 @@ impl Charts {
                 false => rows.push(row(String::new(), series.total())),
             }
         }
+
         if rows.is_empty() {
             return Vec::new();
         }
+
         let titles = [
             "insights-left-out",
             &self.period_title(),
@@ -383,6 +397,7 @@ impl Charts {
             .map(|(first, sum)| (self.period(*first), *sum, before(*first)))
             .collect();
         let written = |amount| measure(locale(), amount, series.unit);
+
         bars(
             &self.period_title(),
             &group_name(locale(), series.group),
@@ -423,6 +438,7 @@ fn bars(
         (widest, BAR_WIDTH)
     };
     let aligned = |amount| format!("{:>width$}", written(amount));
+
     let cells = rows.into_iter().map(|(name, amount, before)| {
         vec![
             name,
@@ -431,6 +447,7 @@ fn bars(
             "▇".repeat(share(amount, most, steps)),
         ]
     });
+
     let titles = vec![
         translate(names),
         amounts.to_owned(),
@@ -457,6 +474,7 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
                             day = locale().date_text(day(since))
                         ))
                     });
+
             let ended = contract
                 .cancelled
                 .as_ref()
@@ -469,6 +487,7 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
                         .switched
                         .then(|| locale().text("contracts-switched-short"))
                 });
+
             row! {
                 "insights-column-company" => full_name(locale(), contract),
                 "insights-column-price" => price(locale(), contract),
@@ -513,6 +532,7 @@ fn found_text(found: &Found) -> String {
             ))
         ));
     }
+
     lines.push(translate("insights-found-next"));
     lines.join("\n")
 }

@@ -118,9 +118,11 @@ impl LetterOptions {
                 .stage
                 .is_pending());
         }
+
         if new.right != RightWord::Cancel {
             return Ok(true);
         }
+
         let (contract, may_go_direct) = self.notice.ask(session, new, self.law, consent).await?;
         self.contract = Some(contract);
         Ok(may_go_direct)
@@ -281,11 +283,13 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     let draft = letter_of(&session.json(request(true, None)).await?)?;
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
+
     // Check that the files can be created before anything is stored.
     let (to, stem) = target(&draft, to);
     for (_, path) in places(to.as_deref(), &stem) {
         NewFile::begin(&path, ExistingFile::Kept)?;
     }
+
     if consent.has_reader() {
         let letter = step.letter.clone().unwrap_or_default();
         note(&letter.text());
@@ -303,6 +307,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
                 notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
             }
         }
+
         if step.what != StepKind::Complaint
             && !step.address.is_empty()
             && letter.from.len() < 3
@@ -310,6 +315,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
         {
             notice("letter-how-return");
         }
+
         note(&wording::law_note(&draft, lang));
         note_lines(wording::warnings(&draft, lang, step));
         if step.what != StepKind::Complaint
@@ -321,6 +327,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
             say_how_to_address(&company.who);
         }
     }
+
     consent.confirm("letter-ask").await?;
     let mut stored = session
         .json(request(false, Some(&draft.proceeding.request)))
@@ -409,6 +416,7 @@ pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
     } else {
         save(&view, Some(to))?
     };
+
     let answer = LetterFilesJson {
         request: &view.proceeding.request,
         files: &files,
@@ -434,6 +442,7 @@ pub async fn file_answer(
             Err(over_allod(id))
         };
     };
+
     if let Some(reply) = options
         .reply
         .as_ref()
@@ -442,6 +451,7 @@ pub async fn file_answer(
     {
         mail::confirm_reply(&view, reply, consent).await?;
     }
+
     let mut files = Vec::new();
     for path in &options.file {
         let bytes = std::fs::read(path).at_path(path)?;
@@ -453,6 +463,7 @@ pub async fn file_answer(
             bytes.into(),
         ));
     }
+
     let what = match answer.outcome {
         OutcomeWord::Done => StepKind::Answered,
         OutcomeWord::Partly => StepKind::Partly,
@@ -467,6 +478,7 @@ pub async fn file_answer(
         .ground(&answer.ground)
         .text(&answer.text)
         .told(&answer.told);
+
     tell(
         &letters::file(&session.client, &view.proceeding, step, files)
             .await
@@ -496,11 +508,13 @@ pub fn show(view: &LetterJson) -> Done {
         proceeding.reference(),
         wording::subject(view, lang)
     )];
+
     for (day, what, place) in wording::history(view, lang) {
         lines.push(format!("  {:>17}  {what}", long_date(day.0, lang)));
         let Some(step) = place.map(|place| &proceeding.steps[place]) else {
             continue;
         };
+
         let mut more = vec![plain(&step.ground), plain(&step.text)];
         if !step.told.is_empty() {
             more.push(format!(
@@ -509,6 +523,7 @@ pub fn show(view: &LetterJson) -> Done {
                 safe_list(&step.told)
             ));
         }
+
         for file in &step.found.files {
             more.push(translate(wording::filed(file)));
             if file.would_leave {
@@ -517,18 +532,21 @@ pub fn show(view: &LetterJson) -> Done {
             let stopped = letters::stopped(file).map(|why| Failure::stopped(why, &file.name));
             more.extend(stopped.map(|failure| translate(msg!(failure.id, ..failure.facts.into()))));
         }
+
         if !step.found.things.is_empty() {
             more.push(translate(msg!(
                 "letter-things",
                 things = step.found.things.join(", ")
             )));
         }
+
         lines.extend(
             more.iter()
                 .filter(|line| !line.is_empty())
                 .map(|line| format!("{:21}{line}", "")),
         );
     }
+
     for reply in proceeding.arrived() {
         lines.push(String::new());
         lines.extend(mail::lines(view, reply));
@@ -541,9 +559,11 @@ pub fn show(view: &LetterJson) -> Done {
             lines.push(format!("  {}", translate(how)));
         }
     }
+
     if view.is_full() {
         lines.push(translate("letter-replies-full"));
     }
+
     lines.extend(proceeding.replies.first().map(|_| String::new()));
     lines.push(format!("{}.", wording::title(view, lang)));
     lines.extend(wording::mishap_note(view, lang));
@@ -577,6 +597,7 @@ pub fn show(view: &LetterJson) -> Done {
         }
         _ => hows.extend(["calendar", "answer"]),
     }
+
     if proceeding
         .replies
         .iter()
@@ -587,6 +608,7 @@ pub fn show(view: &LetterJson) -> Done {
     if standing.state != RequestState::Draft && wording::ending(view, lang).is_some() {
         hows.push("ends");
     }
+
     let tried_on = proceeding
         .mishap()
         .map_or(standing.today, |mailing| mailing.day());

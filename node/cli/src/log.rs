@@ -42,10 +42,12 @@ async fn log(session: &Session, args: LogArgs) -> Done {
     if args.verify {
         return verify(session, args.peer.as_deref()).await;
     }
+
     let request = ReadLog::new().peer(args.peer).since(args.since.read()?);
     if args.follow {
         return follow(session, &request, &args.page).await;
     }
+
     session
         .pages(request, &args.page)
         .show("no-entries", row)
@@ -111,15 +113,18 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
                     }
                 }
             }
+
             still_read()?;
             if answer.next.is_none() || answer.next == cursor {
                 break;
             }
             cursor = answer.next;
         }
+
         if events.next().await.explained(session)?.is_none() {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
+
         events.forget_ready();
         // A large company lists customer by customer, with a dot in its cursors. A new entry can
         // then be on any page.

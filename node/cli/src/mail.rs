@@ -98,6 +98,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         connected,
     } = session.call(given).await?;
     let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
+
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = args.consent;
     let show = |message: Message| {
@@ -112,10 +113,12 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
         None => remark("mailbox-only-read"),
     }
+
     remark("mailbox-promise");
     if app_password {
         remark("mailbox-app-password");
     }
+
     consent.confirm("mailbox-confirm").await?;
     let password = password(args.password_file.as_deref(), &facts).await?;
     let request = AddMailbox::new(
@@ -127,6 +130,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     .user(user)
     .ca(ca.as_deref())
     .every_s(every.map(|every| every.as_secs()));
+
     let done = if connected {
         "mailbox-added-again"
     } else {
@@ -168,12 +172,14 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             "mailbox-column-mails" => one.mails,
         }
     })?;
+
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
         say_with_try(msg!(
             format!("{}-why", one.state.message()),
             mailbox = &one.mailbox
         ))?;
     }
+
     note_more(pages.rest());
     Ok(())
 }

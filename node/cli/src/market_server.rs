@@ -147,6 +147,7 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         // The certificate's key must not reach a core dump.
         process::keep_out_others().map_err(CliError::internal)?;
     }
+
     Ok(Config {
         home: session.home.clone(),
         url: address(&args.url)?,
@@ -195,12 +196,14 @@ async fn serve(session: &Session, config: Config) -> Done {
         .await
         .map_err(|error| explain(session, error))?;
     let listen = market.address().to_string();
+
     let ready = ReadyJson {
         ready: true,
         url: &url,
         listen: &listen,
         metrics: market.metrics_address(),
     };
+
     // A closed stdout is no reason to stop.
     let _ = json_or_say(
         &ready,
@@ -255,6 +258,7 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
         return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
     };
     let name = ban.to_string();
+
     if !undo {
         let removed = operator.ban(&ban).map_err(explained)?;
         let answer = BanJson {
@@ -318,6 +322,7 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
         }
         sleep(Duration::from_millis(50)).await;
     };
+
     let states = links.iter().map(|link| LinkJson {
         market: link.market.as_str(),
         state: match link.state {
@@ -329,6 +334,7 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
     if links.is_empty() {
         return say("market-server-no-links");
     }
+
     for LinkJson { market, state } in states {
         say(msg!(
             "market-server-link",

@@ -203,6 +203,7 @@ async fn add(
         } else {
             "markets-needs-sell"
         };
+
         return Err(CliError::usage(msg!(
             id,
             market,
@@ -210,6 +211,7 @@ async fn add(
             area = or(&area, "FR")
         )));
     }
+
     let consent = consent.required_by_node(session).await?;
     remark(if proxy.is_some() {
         "markets-sees-proxy"
@@ -224,6 +226,7 @@ async fn add(
     } else {
         "markets-added-selling"
     };
+
     session
         .order(
             AddMarket {
@@ -248,6 +251,7 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
         Vec::new()
     };
     let by_invitation = markets::by_invitation(&markets, &peers);
+
     if markets.is_empty() {
         say(if by_invitation.is_empty() {
             "markets-none"
@@ -260,6 +264,7 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
     } else {
         print_table(&markets, row)?;
     }
+
     for (market, names) in &by_invitation {
         say(msg!(
             "markets-by-invitation",
@@ -267,6 +272,7 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
             market = market.as_text()
         ))?;
     }
+
     note_more(pages.rest());
     Ok(())
 }

@@ -63,6 +63,7 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
                     return Ok(());
                 }
             }
+
             return say(if removed.left_copies {
                 "mirror-left"
             } else {
@@ -74,6 +75,7 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
     if mirror.left_copies == Some(true) {
         say("mirror-left")?;
     }
+
     say(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
         Some(fault) => say_with_try(msg!(
@@ -84,6 +86,7 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
         None if mirror.state == MirrorState::Unreviewed => say_with_try("mirror-state-unreviewed")?,
         None => say(format!("mirror-state-{}", mirror.state))?,
     }
+
     if mirror.due > 0 {
         say(msg!("mirror-due", count = mirror.due))?;
     }

@@ -103,6 +103,7 @@ async fn init(session: &Session, args: InitArgs) -> Done {
         None => own_name(kind).await?,
     };
     let passphrase = asking::new_passphrase(args.passphrase.source()?.as_ref()).await?;
+
     let options = InitOptions {
         home: session.home.clone(),
         name,
@@ -155,6 +156,7 @@ fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words:
             home,
         });
     }
+
     say(msg!("init-done", name = &made.name, home))?;
     say_apart(about_words)?;
     for (row, four) in words.chunks(4).enumerate() {
@@ -164,10 +166,12 @@ fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words:
             .map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
         print(numbered.join(" ").trim_end())?;
     }
+
     say_apart("init-backup")?;
     if kind == Kind::Company {
         say_apart("restore-key-init")?;
     }
+
     say_apart(if kind == Kind::Company {
         "init-next-vendor"
     } else {
@@ -229,6 +233,7 @@ async fn status(session: &Session, _: NoArgs) -> Done {
     ))?;
     let is_of_shard = status.store.engine == PostgresStore::ENGINE;
     let shard = facts!(shard = status.shard, role = status.role.as_str());
+
     if let Some(since) = status.database_awaited_since {
         say(msg!("status-database-awaited", since, ..shard))?;
     } else if is_of_shard {
@@ -236,16 +241,19 @@ async fn status(session: &Session, _: NoArgs) -> Done {
     } else if status.vault == VaultState::Sealed {
         say("status-sealed")?;
     }
+
     if !status.older_than.is_empty() {
         say_with_try(msg!(
             "doctor-peers-older",
             peers = status.older_than.join(", ")
         ))?;
     }
+
     let problem = shown::last_problem(status.last_problem.as_ref());
     if !problem.is_empty() {
         say(msg!("status-problem", problem))?;
     }
+
     crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)?;
     // A locked node cannot count, and those lines stay empty.
     let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
@@ -271,6 +279,7 @@ async fn status(session: &Session, _: NoArgs) -> Done {
     } else {
         "status-store"
     };
+
     print_properties(&row! {
         "column-addresses" => status.listen,
         "status-announced" => status.announce,
@@ -284,6 +293,7 @@ async fn status(session: &Session, _: NoArgs) -> Done {
         "status-memory" => size(status.rss_bytes),
         "status-index" => status.index_bytes.map(size),
     })?;
+
     if paired.is_some_and(|paired| paired > 0) {
         let peers = match session.try_json(ListPeers::new()).await {
             Err(error) if error.wants_passphrase() => return say("agent-status"),
@@ -326,6 +336,7 @@ async fn unlock(session: &Session, args: UnlockArgs) -> Done {
             )
             .await;
     }
+
     let answer = unlock_with_passphrase(session, args.passphrase_file.as_deref()).await?;
     json_or_say(&answer, "unlock-done")
 }
@@ -340,6 +351,7 @@ async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<
             outcome => return outcome.explained(session),
         }
     }
+
     let source = Source::find(file)?;
     let passphrase = source.read(passphrase_question(session)).await?;
     let client = session
@@ -378,6 +390,7 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     } else {
         checks.iter().try_for_each(say_check)?;
     }
+
     let failed = checks.iter().filter(|check| !check.ok).collect_vec();
     // A failed check fails the command only with `--strict`, if data is damaged, or if the database
     // can lose a commit.

@@ -146,6 +146,7 @@ impl RequestArgs {
         if self.needed.is_empty() && self.welcome.is_empty() {
             return Err(CliError::usage("invite-nothing-asked"));
         }
+
         Ok(Some(PlannedAskJson {
             selectors: self.needed.clone(),
             optional: self.welcome.clone(),
@@ -172,6 +173,7 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
         device: args.is_device,
     };
     let consent = args.consent.required_by_node(session).await?;
+
     // The status tells from where an invitation can be used. Only a reader is told that.
     let status = if consent.has_reader() {
         Some(session.call(ShowStatus::new()).await?)
@@ -193,6 +195,7 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
         }
         for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
+
     let answer = session.call(request).await?;
     give_up_on_interrupt(session, &answer.id);
     let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
@@ -293,6 +296,7 @@ fn show_invitation(
             expires: answer.expires,
         });
     }
+
     let how = translate(msg!(
         if args.is_device {
             "devices-invite-how"
@@ -305,6 +309,7 @@ fn show_invitation(
     let way = reach
         .filter(|reach| *reach != NodeReach::Direct)
         .map(|reach| format!("invite-reach-{}", reach.as_str()));
+
     for id in for_here
         .then_some("invite-here")
         .into_iter()
@@ -312,6 +317,7 @@ fn show_invitation(
     {
         said.extend([&translate(id), "\n"]);
     }
+
     if (link.is_some() || args.is_device)
         && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty())
     {
@@ -342,6 +348,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
         None => read_text(args.text.join(" ")).await?,
     };
     let consent = args.consent;
+
     // The node gets the invitation without the message around it.
     let text = match read_invitation(&text) {
         Ok(scanned) => scanned.to_text(),
@@ -351,6 +358,7 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     if let Some(peer) = &args.moved {
         return find_moved(session, peer, &text, consent).await;
     }
+
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(&text, consent).await?;
     let request = AcceptInvitation::new(text.trim())
@@ -376,6 +384,7 @@ async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
     if markets.is_empty() {
         return Ok(markets);
     }
+
     if consent.has_reader() {
         notice(msg!(
             "markets-accept-names",
@@ -383,6 +392,7 @@ async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
             count = markets.len()
         ));
     }
+
     consent.confirm("markets-accept-ask").await?;
     Ok(markets)
 }
@@ -393,6 +403,7 @@ async fn recall_missed(session: &Session) {
     let Ok(peers) = session.call(ListPeers::new()).await else {
         return;
     };
+
     let missed = peers
         .items
         .iter()
@@ -413,6 +424,7 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
     if consent.is_asked() {
         notice(msg!("moved-how", ..facts));
     }
+
     consent.confirm(msg!("moved-ask", ..facts)).await?;
     let markets = agree_to_markets(text, consent).await?;
     let answer = session
@@ -423,6 +435,7 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
         .await?;
     let moved: MovedJson = json_or(&answer)?;
     say(msg!("moved-done", ..facts))?;
+
     match moved
         .told
         .first()
@@ -449,9 +462,11 @@ async fn read_text(typed: String) -> Done<String> {
             }
         }
     }
+
     if !text.is_empty() {
         return Ok(text);
     }
+
     // A mail need not be in UTF-8, and the invitation in it is ASCII.
     let mut bytes = Vec::new();
     let mut stdin = io::stdin()
@@ -477,6 +492,7 @@ async fn read_picture(path: &Path) -> Done<String> {
     let scanned = spawn_blocking(move || qr::scan(&bytes))
         .await
         .map_err(CliError::internal)?;
+
     let text = scanned
         .map_err(|why| allod_core::failure::Failure::stopped(why, file))?
         .map_err(|error| match error {
@@ -492,6 +508,7 @@ async fn read_picture(path: &Path) -> Done<String> {
                 CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
             }
         })?;
+
     if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
         return Err(CliError::failed(
@@ -538,6 +555,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         if !view.by_code {
             or_give_up(session, show_words(&view, consent)).await?;
         }
+
         if consent.is_asked() {
             note(&introduced(session, "pairing-with", &view).await);
             if view.by_code {
@@ -547,6 +565,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
                 notice("devices-warning");
             }
         }
+
         let (question, refusal) = if view.by_code {
             ("pairing-by-code-ask", Refusal::CodeDeclined {})
         } else {
@@ -561,9 +580,11 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         }
         view = answer?;
     }
+
     if view.stage == PairingState::Waiting && !view.by_code {
         remark("pairing-waiting");
     }
+
     let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
     end_if_json(&PairedJson {
         peer: view.peer.as_deref(),
@@ -578,6 +599,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         warn_of_others(&view);
         return say(msg!("devices-paired", peer));
     }
+
     print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(&view);
     if view.by_code {

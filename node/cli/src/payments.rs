@@ -61,6 +61,7 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     } else {
         widest.unwrap_or(0)
     };
+
     print_table(&payments, |payment| {
         let guess = if payment.guessed { "?" } else { "" };
         row! {
@@ -71,6 +72,7 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
             "payments-column-label" => fit_cell(&payment.label),
         }
     })?;
+
     let total = |total: &PaymentsTotalJson| {
         let amount = locale().money(number(&total.amount), &total.currency);
         locale().text(msg!(
@@ -84,6 +86,7 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     if payments.iter().any(|payment| payment.guessed) {
         lines.push(translate("payments-guess-sign"));
     }
+
     print(&format!("\n{}", lines.join("\n")))?;
     note_more(pages.rest());
     Ok(())

@@ -85,6 +85,7 @@ async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
                 );
                 consent.confirm(question).await?;
             }
+
             let now = session
                 .answer(SetPeerCustomer::new(known.id).customer(number))
                 .await?;
@@ -167,6 +168,7 @@ async fn show(session: &Session, name: &str) -> Done {
         "markets-column-shared" => peer.markets,
         "column-last-problem" => shown::last_problem(peer.last_problem.as_ref()),
     })?;
+
     if peer.needs_market {
         let theirs = peer.other_markets.first().cloned();
         let id = if theirs.is_some() {
@@ -186,6 +188,7 @@ async fn show(session: &Session, name: &str) -> Done {
             market = peer.offered_markets.join(", ")
         ))?;
     }
+
     if let Some(market) = &peer.lost_box_at {
         say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
     }
@@ -195,6 +198,7 @@ async fn show(session: &Session, name: &str) -> Done {
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
         say_with_try(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
     }
+
     shown::say_unrecognised(&peer)?;
     shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     shown::say_doubts(name, &peer)?;

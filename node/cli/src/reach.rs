@@ -46,6 +46,7 @@ async fn reach(session: &Session, args: ReachArgs) -> Done {
         Some(address) => say(msg!("reach-chosen", address))?,
         None => say("reach-stopped")?,
     }
+
     if answer.left_open {
         say("reach-left-open")
     } else {
@@ -61,6 +62,7 @@ pub fn say_known(outside: Option<&OutsideJson>, has_reach: bool) -> Done {
     if let Some(why) = outside.router_problem() {
         say_with_try(msg!("node-not-forwarded", why))?;
     }
+
     if has_reach {
         say(msg!(outside.message(), at = outside.reached))
     } else {

@@ -112,6 +112,7 @@ pub fn asked(
             site = &one.site
         ))
     }));
+
     if !lines.is_empty() {
         lines.push(translate(msg!(
             "recipients-exception",
@@ -144,6 +145,7 @@ pub fn reached<'r>(peer: &str, all: impl IntoIterator<Item = &'r RecipientJson>)
                 day = one.passed_at
             )));
         }
+
         if !rest.is_empty() {
             lines.push(translate(msg!(
                 "recipients-unreported",

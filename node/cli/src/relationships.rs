@@ -40,10 +40,12 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
         name: peer,
         unproven: &unproven,
     };
+
     // The values are shown only if the person will be prompted.
     if !consent.is_asked() {
         return Ok(!suspended.is_empty());
     }
+
     for grant in &suspended {
         note(&draw(tabulate([grant], grants::row)));
         let values = session
@@ -143,6 +145,7 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
     {
         notice(msg!("no-grants-with", peer));
     }
+
     consent.confirm(msg!("forget-ask", peer)).await?;
     let answer = session.answer(ForgetPeer::new(peer)).await?;
     let revoked = answer.revoked.len();
@@ -156,6 +159,7 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
     {
         return say(msg!("forget-told", peer));
     }
+
     grants::say_heard(&answer.told, None)?;
     if let Some(told) = answer
         .told
@@ -173,6 +177,7 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
             peer
         ))?;
     }
+
     if revoked == 0 {
         Ok(())
     } else {

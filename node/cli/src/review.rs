@@ -38,6 +38,7 @@ async fn review(session: &Session, args: ReviewArgs) -> Done {
     let Some(customers) = waiting.customers else {
         return Ok(());
     };
+
     say_apart(msg!(
         "review-back",
         back = customers.back,
@@ -60,10 +61,12 @@ fn show(waiting: &ReviewJson) -> Done {
             systems = systems.join(", ")
         ))?;
     }
+
     show_keys(waiting)?;
     for login in &waiting.logins {
         say_with_try(msg!("review-login", id = &login.login, name = &login.name))?;
     }
+
     show_codes(waiting)?;
     if waiting.mirror {
         say_with_try(msg!("review-mirror", id = MIRROR))?;
@@ -71,6 +74,7 @@ fn show(waiting: &ReviewJson) -> Done {
     if waiting.gifts {
         say_with_try(msg!("review-gifts", id = GIFTS))?;
     }
+
     say_apart("review-erasures")?;
     say_apart(msg!("review-all", id = ALL))
 }

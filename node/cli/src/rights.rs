@@ -99,6 +99,7 @@ async fn rights(session: &Session, args: RightsArgs) -> Done {
     let Some(action) = args.action else {
         return list(session, &args).await;
     };
+
     let (call, done) = match action {
         Action::Lend(args) => return outcome::lend(session, args).await,
         Action::Letter(action) => return letters::run(session, action).await,
@@ -134,12 +135,14 @@ async fn rights(session: &Session, args: RightsArgs) -> Done {
                 by_hand: company.by_hand,
                 include: company.include,
             };
+
             if letters::file_answer(session, &answer, &filing, consent).await? {
                 return Ok(());
             }
             if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !consent.yes {
                 outcome::confirm(session, &answer).await?;
             }
+
             let done = if outcome == OutcomeWord::Extend {
                 "rights-extended"
             } else {
@@ -156,6 +159,7 @@ fn say_sent(answer: &Value, done: &str) -> Done {
     if is_json() {
         return print_json(answer);
     }
+
     let sent: SentRequestJson = answers::read(answer)?;
     let facts = facts(&sent.request);
     say(msg!(done, ..facts))?;
@@ -198,6 +202,7 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
                 .map(|field| format!("contact/me/{field}"))
                 .into();
         }
+
         confirm(session, &new, is_by_id, args.consent).await?;
         new.who.clone_from(relationship);
         match session.json(&new).await {
@@ -207,9 +212,11 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
                 return args.letter.remember(session, &company.who.id).await;
             }
         }
+
         new.text = own_words;
         remark(msg!("letter-too-old", peer));
     }
+
     letters::request(session, &new, &args.letter, args.consent).await?;
     args.letter.remember(session, &company.who.id).await
 }
@@ -227,6 +234,7 @@ async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, consent:
             ..facts
         )));
     }
+
     if consent.required()?.has_reader() {
         note(&format!(
             "{} {}",
@@ -239,6 +247,7 @@ async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, consent:
             only.unwrap_or_default(),
             plain(&new.text),
         ];
+
         note_lines(
             lines
                 .iter()
@@ -264,6 +273,7 @@ fn row(request: &RequestJson) -> Row {
         request.state.known(),
         Some(RequestState::Draft | RequestState::Paused | RequestState::Cancelled)
     );
+
     row! {
         "rights-column-request" => short_form(&request.request),
         "column-peer" => request.who,
@@ -290,6 +300,7 @@ async fn show(session: &Session, id: &str) -> Done {
     if let Some(letter) = &request.letter {
         return letters::show(letter);
     }
+
     let explained = |at, one: &ExplanationJson| {
         row! {
             at => one.at,
@@ -299,6 +310,7 @@ async fn show(session: &Session, id: &str) -> Done {
         }
     };
     let mut lines = row(&request);
+
     lines.extend(row! {
         "rights-column-asked" => request.asked,
         "rights-column-paths" => request.paths,
@@ -311,6 +323,7 @@ async fn show(session: &Session, id: &str) -> Done {
             .iter()
             .flat_map(|one| explained("rights-column-extended", one)),
     );
+
     lines.extend(
         request
             .answer
@@ -321,6 +334,7 @@ async fn show(session: &Session, id: &str) -> Done {
     let facts = facts(&request);
     outcome::show(session, &request, &facts).await?;
     let is_ours = request.is_ours();
+
     let notes = [
         ("rights-no-receipt", request.received.is_none()),
         (
@@ -330,6 +344,7 @@ async fn show(session: &Session, id: &str) -> Done {
         ("rights-in-doubt", !is_ours && request.in_doubt),
         (&request.right.message("rights-how"), !is_ours),
     ];
+
     if request.next.is_some() {
         print_lines(translate_those(&notes, &facts))
     } else {

@@ -67,12 +67,14 @@ async fn add(
         })
         .await?;
     print_properties(&row(&rule)[..5])?;
+
     if let Some(who) = rule.who
         && rule.action == RuleAction::Lend
     {
         print(&shown::unproven_of(session, &who).await)?;
         say("rules-limits")?;
     }
+
     say(msg!("rules-added", id = rule.rule))?;
     for waiting in &rule.waiting {
         say(msg!(
@@ -100,6 +102,7 @@ fn row(rule: &RuleJson) -> Row {
             "rules-same-purpose",
         ),
     };
+
     let nobody = if rule.relationship.is_some() {
         "rules-stranger"
     } else {

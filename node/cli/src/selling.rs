@@ -74,6 +74,7 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
     if let Some(intent) = &args.intent {
         return one_wish(&session.answer(ShowIntent::new(intent)).await?);
     }
+
     let request = ListIntents::new()
         .category(args.category)
         .area(args.area)
@@ -86,6 +87,7 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
         None => say("offers-no-wishes")?,
         Some(first) => remark(msg!("offers-wishes-how", id = &first.intent)),
     }
+
     let IntentsJson { behind, cut, .. } = answers::read(pages.about())?;
     for market in behind {
         remark(msg!("offers-behind", market));
@@ -93,6 +95,7 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
     if cut {
         remark("offers-cut");
     }
+
     note_more(pages.rest());
     Ok(())
 }
@@ -120,6 +123,7 @@ fn one_wish(wish: &IntentJson) -> Done {
     let Some(accepts) = wish.accepts_terms else {
         return Ok(());
     };
+
     say(if accepts {
         "offers-terms-accepted"
     } else {
@@ -187,6 +191,7 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
     let price = selling::price(lang(), &offer.file);
     say(msg!(done, name = &offer.name, id = &offer.offer, price))?;
     print_lines(selling::places(lang(), &offer))?;
+
     if offer.ended.is_none()
         && offer.file["terms"].as_array().is_some_and(Vec::is_empty)
         && offer.peer.is_none()

@@ -94,6 +94,7 @@ fn show_page(page: StaffPageJson) -> Done {
     if page.failing {
         return say_with_try(msg!("staff-failing", url));
     }
+
     match page.certificate {
         Some(certificate) => {
             say(msg!("staff-open", url))?;
@@ -102,9 +103,11 @@ fn show_page(page: StaffPageJson) -> Done {
         }
         None => say(msg!("staff-open-proxy", url))?,
     }
+
     let Some(secret) = page.proxy_secret else {
         return Ok(());
     };
+
     say("staff-proxy-secret")?;
     print(&secret)
 }

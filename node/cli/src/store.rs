@@ -129,6 +129,7 @@ async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBu
     if has_passphrase {
         say("store-moved-passphrase")?;
     }
+
     say(msg!("store-moved-secret", secret))?;
     say("store-moved-next")
 }
@@ -172,6 +173,7 @@ async fn restored(session: &Session, consent: Consent) -> Done {
         }
         consent.confirm(msg!("store-restored-ask", shard)).await?;
     }
+
     let others = blocking(move || unserved.restore()).await?;
     end_if_json(&RestoredJson {
         shard,
@@ -185,6 +187,7 @@ async fn restored(session: &Session, consent: Consent) -> Done {
     ] {
         say(msg!(line, shard))?;
     }
+
     if !others.is_empty() {
         say(msg!("store-restored-others", shards = listed(&others)))?;
     }

@@ -157,6 +157,7 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
                     id = proposal
                 )));
             }
+
             let answered = session
                 .answer(AnswerProposal {
                     id: proposal,
@@ -278,6 +279,7 @@ fn show_set(set: &TermsJson, done: Option<&str>) -> Done {
     {
         say("terms-weaker")?;
     }
+
     let warning =
         (done.is_some() && set.clauses.iter().any(ClauseJson::is_own)).then_some("terms-own-words");
     warning
@@ -301,6 +303,7 @@ fn show_proposal(one: &ProposalJson, detail: Detail) -> Done {
         say(msg!("terms-changes", ..facts))?;
         print_lines(change_lines(&one.changes))?;
     }
+
     if one
         .told
         .iter()
@@ -308,6 +311,7 @@ fn show_proposal(one: &ProposalJson, detail: Detail) -> Done {
     {
         say(msg!("terms-queued", ..facts))?;
     }
+
     one.answers.iter().try_for_each(|answer| {
         let insists = *answer == TermsAnswerWord::Decline && one.direction == AskWay::Out;
         say(if insists {
@@ -327,12 +331,14 @@ async fn show_ask(session: &Session, id: String) -> Done {
     let Some(choice) = under else {
         return Err(Refusal::TermsAnswered { id }.into());
     };
+
     end_if_json(&choice)?;
     print_lines(choice_lines(&ask, &peer, Some(&choice)))?;
     print(&shown::unproven_of(session, &peer).await)?;
     if choice.state == TermsState::BuiltIn {
         print_lines(clause_lines(&choice.clauses, Detail::Sentences))?;
     }
+
     let theirs = choice
         .changes
         .into_iter()
@@ -350,11 +356,13 @@ pub fn choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> 
     let Some(choice) = choice.filter(|choice| choice.state != TermsState::BuiltIn) else {
         return Vec::new();
     };
+
     let facts = facts!(peer, id = choice.proposal.as_deref().unwrap_or(ask));
     let mut lines = vec![translate(msg!(choice.standing(), ..facts))];
     if choice.changes.is_empty() {
         lines.extend(clause_lines(&choice.clauses, Detail::Sentences));
     }
+
     lines.extend(change_lines(&choice.changes));
     if choice.needs_answer() {
         lines.extend(
@@ -380,12 +388,14 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {}
         answer => return show_proposal(&json_or(&answer.explained(session)?)?, Detail::Sentences),
     }
+
     if until.is_some() {
         return Err(CliError::usage(msg!(
             "terms-letter-has-no-end",
             peer = args.who
         )));
     }
+
     let letter = session
         .call(WriteTermsLetter::new(&args.set, &args.who).lang(lang().as_str()))
         .await?;
@@ -395,6 +405,7 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
         &company_letter_stem("terms", &args.who),
         &[],
     )?;
+
     end_if_json(&ProposedByLetterJson {
         proposal: None,
         state: "proposed",
@@ -406,6 +417,7 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
     if !company.who.is_confirmed() {
         say_how_to_address(&company.who);
     }
+
     say(msg!(
         "terms-letter-written",
         peer = company.who.company,

@@ -109,6 +109,7 @@ async fn thread(session: &Session, peer: &str, page: &PagingArgs) -> Done {
     if messages.is_empty() {
         say("threads-none")?;
     }
+
     for message in messages.iter().rev() {
         // A text stays on its one line, so that it can't pass for a further message.
         let at = local_time(&message.at);
@@ -118,6 +119,7 @@ async fn thread(session: &Session, peer: &str, page: &PagingArgs) -> Done {
     if pages.about()["muted"] == true {
         say(msg!("threads-to-unmute", peer, name = for_shell(peer)))?;
     }
+
     note_more(pages.rest());
     Ok(())
 }

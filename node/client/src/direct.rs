@@ -43,6 +43,7 @@ impl Transport for Direct {
         let Some(server) = self.0.upgrade() else {
             return Box::pin(async { Err(ClientError::NotRunning) });
         };
+
         let answer = (server.answer)(request);
         let (mut caller, response) = oneshot::channel();
         // In a task of its own, a handler runs beside its caller, and a panic breaks only this
@@ -104,6 +105,7 @@ mod tests {
             client.call_within(ShowStatus::new(), Duration::ZERO).await,
             Err(ClientError::Silent(_))
         ));
+
         stop.send_replace(true);
         assert_eq!(
             timeout(Duration::from_secs(20), dropped.recv()).await,

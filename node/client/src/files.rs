@@ -106,6 +106,7 @@ fn write(
         .map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
     let mut document = Document::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
+
     loop {
         for record in &page.items {
             document.add(record).map_err(broken)?;
@@ -115,6 +116,7 @@ fn write(
         request = request.after(next);
         page = runtime.block_on(fetch(client, &request))?;
     }
+
     let mut counts = Counts {
         records: document.end().map_err(broken)?.1,
         originals: 0,
@@ -142,6 +144,7 @@ fn write(
         }
         counts.originals += 1;
     }
+
     zip.finish().map_err(broken)?.flush().map_err(broken)?;
     Ok(counts)
 }

@@ -24,6 +24,7 @@ pub async fn under(
     if !lease.is_of_shard() {
         return Ok(answer.await);
     }
+
     lease.confirm()?;
     let response = if method.is_safe() {
         let response = tokio::select! {
@@ -47,6 +48,7 @@ pub async fn under(
         }
         response
     };
+
     Ok(if response.body().size_hint().exact().is_some() {
         response
     } else {

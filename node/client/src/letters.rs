@@ -64,6 +64,7 @@ pub async fn file(
     {
         files.push((name.clone(), kept(client, record).await?.1.into()));
     }
+
     let mut filing = Filing {
         client,
         proceeding,
@@ -72,6 +73,7 @@ pub async fn file(
         would_leave: false,
         stopped: None,
     };
+
     for (name, bytes) in files {
         let kept = keep(client, &name, &bytes).await?;
         let before = filing.found.records;
@@ -87,14 +89,17 @@ pub async fn file(
             stopped,
         });
     }
+
     let mut found = filing.found;
     if found.records > 0 || found.files.iter().any(|file| file.would_leave) {
         found.covers.push("copy".to_owned());
     }
+
     for list in [&mut found.covers, &mut found.things] {
         list.sort();
         list.dedup();
     }
+
     found.things.truncate(THINGS_MAX);
     client
         .call(step.found(found).dry_run(false).to_call().untyped())
@@ -127,6 +132,7 @@ impl Filing<'_> {
             Some(_) => return self.read(name, bytes).await,
             None => return Ok(()),
         };
+
         while let Some((Some(member), rest)) = self
             .wait(move || Ok((members.next().transpose()?, members)))
             .await
@@ -161,6 +167,7 @@ impl Filing<'_> {
         if allod_formats::import::paper::is_pdf(&bytes) {
             return Ok(());
         }
+
         let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
         let searched = move || {
             WORDS
@@ -180,6 +187,7 @@ impl Filing<'_> {
             .client
             .upload(&import, Body::whole(bytes.clone()))
             .await;
+
         // A table that only might be payments is kept as the company's own rows, which count in no
         // sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
@@ -189,6 +197,7 @@ impl Filing<'_> {
                 .upload(import.kind(kind(who, name)), Body::whole(bytes.clone()))
                 .await;
         }
+
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
             Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
@@ -205,6 +214,7 @@ impl Filing<'_> {
         };
         self.import = imported.import.or(self.import.take());
         self.found.records += imported.records;
+
         if let Some(first) = imported.brought.first() {
             let listed = self
                 .client
@@ -300,6 +310,7 @@ pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), Cl
         field.map(|field| field.value.as_text())
     };
     let mut bytes = Vec::new();
+
     if let Some(fingerprint) = text(files::ORIGINAL) {
         bytes = original(client, fingerprint).await?;
     } else {

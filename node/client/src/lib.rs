@@ -331,6 +331,7 @@ impl Client {
         if self.from_file {
             builder = builder.header(PASSPHRASE_FILE_HEADER, "true");
         }
+
         let body = match body {
             Body::None => axum::body::Body::empty(),
             Body::Json(json) => {
@@ -348,6 +349,7 @@ impl Client {
             self.scope.note(response.headers());
             return Ok(response);
         }
+
         let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
         Err(refusal.map_or_else(
             |_| broken(status),
@@ -467,6 +469,7 @@ impl Lines {
                 self.line.push(*byte);
                 continue;
             }
+
             let line = String::from_utf8_lossy(&std::mem::take(&mut self.line))
                 .trim_end_matches('\r')
                 .to_owned();

@@ -100,6 +100,7 @@ mod tests {
                 caller.shutdown().await.unwrap();
             }
         };
+
         let client = async {
             for is_whole in [true, false] {
                 let mut file = Client::new(home.path())
@@ -139,6 +140,7 @@ mod tests {
         while let Ok(caller) = local_socket::connect(&path).await {
             line.push(caller);
         }
+
         let node = async {
             sleep(3 * BACKLOG_PAUSE).await;
             for _ in &line {

@@ -29,6 +29,7 @@ async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply
         }
         .into());
     }
+
     // This shard goes first, so that no other begins what it refuses.
     let mut rounds = vec![(others.own(), own_round(&api, request).await?)];
     rounds.extend(others.repeat().await);
@@ -47,6 +48,7 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
         terms,
         dry_run,
     } = request;
+
     let planned = PlannedAskJson {
         selectors,
         optional,
@@ -62,6 +64,7 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
     if !dry_run {
         return Ok(api.output(Begin(question)).await?.into());
     }
+
     let mut page = Count {
         question,
         tally: Recipients::default(),

@@ -198,6 +198,7 @@ async fn list_lost_boxes(api: Api, others: Others, _: ListLostBoxes) -> Reply<It
                     found: Time(lost.found_at),
                 }),
         );
+
         if after.is_none() {
             break;
         }

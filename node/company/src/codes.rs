@@ -49,6 +49,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         !code.is_front && code.addresses.iter().any(|one| gives_out(member, one))
     };
     let named = Vec::from_iter(members.iter().filter(is_named));
+
     let reach = match &Vec::from_iter(
         code.addresses
             .iter()
@@ -69,6 +70,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         ours if only_here(ours) => CodeReach::Computer,
         _ => CodeReach::Network,
     };
+
     let is_lacking =
         |place: &Vec<String>| !place.iter().any(|address| code.addresses.contains(address));
     let risk = match named[..] {
@@ -81,6 +83,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         }
         _ => None,
     };
+
     CodeJson {
         id: code.id.long(),
         front: code.is_front,

@@ -30,6 +30,7 @@ pub fn rewritten(mut response: Response, uri: &Uri) -> Response {
     let Some(failure) = response.extensions_mut().remove::<Failure>() else {
         return response;
     };
+
     let mut rewritten = about(
         failure,
         uri.path().split('/').find_map(RelationshipId::whole),
@@ -59,6 +60,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         || lacks_shared_rows
         || lease::is_of_lease(&failure)
         || failure.id == "node-gateway-shard-away";
+
     if is_idle {
         failure = NodeRefusal::GatewayAway {
             cause: failure.id.to_owned(),
@@ -77,6 +79,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         }
         replace_peer(&mut failure, &person.long());
     }
+
     let id = failure.id;
     let code = failure.code;
     let mut body = error_json(&failure);
@@ -88,6 +91,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         "node-gateway-call-too-many" => StatusCode::TOO_MANY_REQUESTS,
         _ => ApiError(failure).into_response().status(),
     };
+
     // The failure is not attached, so it is rewritten only once.
     let mut response = (status, Json(body)).into_response();
     if is_away {

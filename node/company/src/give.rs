@@ -46,6 +46,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
     let fields = invoice
         .fields()
         .map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
+
     // A file can show any bank account, even as a picture, and a correction or a credit note can
     // cancel a debt.
     let is_credit = fields.iter().any(|(name, value)| {
@@ -55,6 +56,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         api.run(allod_protocol::sharing::staff::SendRestrictedInvoice)
             .await?;
     }
+
     let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
     let turn = api.kept::<Numbering>();
     let number = compact(record.id.as_str());
@@ -79,6 +81,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
 
     let mut items = Vec::new();
     let is_other = !known.is_empty() && known.len() != fields.len();
+
     for (name, value) in fields {
         let path = format!("{record}/{name}");
         if is_other
@@ -92,6 +95,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
             }
             .into());
         }
+
         items.push(SetItem {
             path: field_path(&path)?,
             explicit: None,
@@ -99,6 +103,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
             input: Input::Typed(value),
         });
     }
+
     Ok(api
         .run(command::Give {
             peer,
@@ -172,6 +177,7 @@ pub async fn give(
         if record.kind.as_str() == CHECK_KIND && !is_strict {
             return Err(Refusal::BadCheck {}.into());
         }
+
         let (own, text, lang) = match value {
             Value::Null => {
                 return Err(bad_parameter(
@@ -189,6 +195,7 @@ pub async fn give(
             ),
         };
         let explicit = schema.or(own);
+
         items.push(SetItem {
             input: written(&path, explicit, text, lang)?,
             path,
@@ -196,6 +203,7 @@ pub async fn give(
             schema,
         });
     }
+
     Ok(api
         .run(command::Give {
             peer,

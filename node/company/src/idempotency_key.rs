@@ -36,6 +36,7 @@ pub fn claim(head: &Parts) -> Result<Claim, Failure> {
         .exactly_one()
         .ok()
         .and_then(|value| value.to_str().ok());
+
     // The draft writes it in quotation marks, and most programs don't.
     let name = given.map(|text| {
         text.strip_prefix('"')
@@ -55,6 +56,7 @@ pub fn claim(head: &Parts) -> Result<Claim, Failure> {
         .get::<Actor>()
         .zip(secret)
         .ok_or(Refusal::Unauthorized {})?;
+
     let named = sha256(&[
         b"allod/call/1",
         secret.trim().as_bytes(),

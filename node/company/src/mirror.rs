@@ -74,6 +74,7 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.try_out().await?;
     let other = before.url.clone().filter(|old| !is_same(old, &url));
+
     let setting = async {
         let may_be_left = match &other {
             Some(old) => empty(api, old, &before, are_gone).await?,
@@ -137,10 +138,12 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let Some(url) = &mirror.url else {
         return Ok(None);
     };
+
     let systems = node.engine.output(ListSystems).await?;
     let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else {
         return Ok(None);
     };
+
     let due = system.behind;
     let locked = system.system.except.len() as u64;
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
@@ -153,6 +156,7 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     } else {
         MirrorState::Current
     };
+
     let lag = system
         .oldest
         .map_or(Duration::ZERO, |oldest| api.now().since(oldest));
@@ -169,6 +173,7 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
         sqlstate: None,
         left_copies: None,
     };
+
     if let Some(fault) = &*api.kept::<Health>().fault.borrow() {
         mark_down(&mut status, fault);
     }
@@ -187,11 +192,13 @@ async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     if before.state == MirrorState::Unreviewed {
         return Ok(Some(before));
     }
+
     let health = api.kept::<Health>();
     let mut looked = health.fault.subscribe();
     health.asked.notify_one();
     let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
     let mut status = status(api).await?;
+
     // A worker that has work may only be busy with it.
     if is_silent
         && before.state == MirrorState::Current

@@ -31,6 +31,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
     } else {
         (Found::NoAnswer, Listed::default(), Vec::new())
     };
+
     if found != Found::NoAnswer && !keys.is_empty() {
         let seen = keys
             .iter()
@@ -38,6 +39,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
             .filter(|key| named.contains(&key_text(key)));
         restores = api.output(Seen(seen.collect())).await?;
     }
+
     let is_published = restores.iter().all(|restore| restore.is_published);
     let restore = restores.first().map(|newest| RestoreKeyJson {
         at: Time(newest.at),
@@ -53,6 +55,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
     };
     let key = key_text(&claim.key);
     let url = domain_file::url(&claim);
+
     Ok(OwnDomainJson {
         domain: claim.domain,
         key,
@@ -75,11 +78,13 @@ async fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
             counter: api.output(ListCounter).await?,
         });
     };
+
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
     for member in &members {
         shards[usize::from(member.row.shard)] =
             usable(&ways::one_for_each_place(&member.row.notice.addresses));
     }
+
     Ok(Listed {
         addresses: usable(&ways::across(&members)),
         shards,

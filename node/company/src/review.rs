@@ -52,6 +52,7 @@ async fn counted(api: &Api, waiting: Waiting) -> Reply<ReviewJson> {
     let Some(restored) = restored else {
         return Ok(waiting.into());
     };
+
     let status = api.output(Status {}).await?;
     let customers = CustomersBackJson {
         restored: Time(restored),

@@ -199,6 +199,7 @@ impl Shards {
         if shard.members().is_empty() {
             return Err(self.unknown());
         }
+
         let asked = Instant::now();
         let looking = Arc::clone(&self.looking);
         let look = async move {
@@ -208,12 +209,14 @@ impl Shards {
             if shard.last_look().is_some_and(|last| last.age() < waited) {
                 return true;
             }
+
             let looked = blocking(move || {
                 let _turn = turn;
                 Ok(shard.look().is_ok())
             });
             looked.await.unwrap_or(false)
         };
+
         if tokio::time::timeout(LIST_KEPT, look).await.unwrap_or(false) {
             Ok(self.members())
         } else {
@@ -329,6 +332,7 @@ impl Shards {
         } else {
             Away::Down
         })?;
+
         let Notice {
             gateway,
             certificate,

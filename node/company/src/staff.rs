@@ -109,6 +109,7 @@ async fn check_login(
                 .as_ref()
                 .map(|login| login.password.clone())
                 .unwrap_or_default();
+
             // A tablet's keyboard adds capitals and spaces of its own.
             let typed = Zeroizing::new(password.wiped().to_lowercase());
             let typed = hashed(

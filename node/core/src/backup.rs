@@ -126,6 +126,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let copy = copy.expect("a vault's own phrase opens its file");
         let (sealer, header) = BackupSealer::begin(vault.backup_key(), &mut rng);
         out.write_all(&header)?;
+
         // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
         let mut writer = Self {
@@ -160,6 +161,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         if version > WITHOUT_GATEWAY {
             writer.push_long(about.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         }
+
         writer.push_long(vault_file, VAULT_MAX_BYTES as usize)?;
         Ok(writer)
     }
@@ -334,6 +336,7 @@ impl<R: Read> ClosedBackup<R> {
         if version < WITHOUT_GATEWAY {
             return Err(ReadError::Older);
         }
+
         let mut about = About {
             at: Timestamp::from_millis(u64::from_le_bytes(rows.array()?)),
             node: rows.text(PETNAME_MAX_BYTES)?,
@@ -363,9 +366,11 @@ impl<R: Read> ClosedBackup<R> {
                 .collect(),
             gateway: String::new(),
         };
+
         if version > WITHOUT_GATEWAY {
             about.gateway = rows.text(CONFIG_MAX_BYTES as usize)?;
         }
+
         let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
         Ok(OpenBackup { about, vault, rows })
     }
@@ -415,6 +420,7 @@ impl<R: Read> Rows<R> {
                 if !in_order {
                     return Err(ReadError::Damaged);
                 }
+
                 let value = self.long(BACKUP_VALUE_MAX_BYTES)?;
                 self.last_key.clone_from(&key);
                 self.rows += 1;
@@ -459,26 +465,31 @@ impl<R: Read> Rows<R> {
         if self.place == PartPlace::Last {
             return Err(ReadError::Damaged);
         }
+
         let length = self
             .next_length
             .take()
             .map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
         let length =
             u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
+
         // Empty parts would allow an endless file.
         if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
             return Err(ReadError::Damaged);
         }
+
         let sealed = read_up_to(&mut self.input, length)?;
         if sealed.len() < length {
             return Err(ReadError::Damaged);
         }
+
         let ahead = read_up_to(&mut self.input, 4)?;
         match ahead.len() {
             0 => self.place = PartPlace::Last,
             4 => self.next_length = Some(ahead),
             _ => return Err(ReadError::Damaged),
         }
+
         self.part = self
             .opener
             .part(&sealed, self.place)
@@ -655,6 +666,7 @@ mod tests {
                 size_bytes: 0,
             };
             writer.push(&version.to_le_bytes()).unwrap();
+
             // Each number is zero, and each name and list is empty.
             writer.push(&vec![0; 34 + 4 * lists]).unwrap();
             writer.push_long(b"the vault", 9).unwrap();
@@ -707,6 +719,7 @@ mod tests {
             )
             .map(|_| ())
         };
+
         let named = |node: usize, name: usize| About {
             node: "n".repeat(node),
             name: "n".repeat(name),
@@ -760,6 +773,7 @@ mod tests {
         let made = made(&rows());
         let parts = made.parts();
         assert!(parts.len() > 3, "{} parts", parts.len());
+
         for at in parts[..parts.len() - 1]
             .iter()
             .flat_map(|at| (*at..at + 70).chain([at + 40_000]))
@@ -770,12 +784,14 @@ mod tests {
                 made.is_damaged(&changed, &format!("byte {at}"));
             }
         }
+
         for more in [&[0][..], &[0; 4], &[7; 200], &made.file] {
             made.is_damaged(
                 &[&made.file, more].concat(),
                 &format!("{} bytes more", more.len()),
             );
         }
+
         let part = |number: usize| &made.file[parts[number]..parts[number + 1]];
         let header = &made.file[..BACKUP_HEADER_BYTES];
         made.is_damaged(&[header, part(1), part(0), part(2)].concat(), "exchanged");
@@ -816,6 +832,7 @@ mod tests {
             let made = made(&keys.map(row));
             made.is_damaged(&made.file, &format!("{keys:?}"));
         }
+
         let long = made(&[row(&[b'R'; KEY_MAX_BYTES + 1])]);
         long.is_damaged(&long.file, "a long key");
     }

@@ -113,11 +113,13 @@ impl Changes {
         if writes_to(&[Table::Agreed, Table::Unpublished]) {
             self.shared.send_replace(());
         }
+
         if writes_to(&OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
             self.wake_own();
         } else if writes_to(&DELIVERY_TABLES) {
             self.deliveries.send_replace(());
         }
+
         // A log's row is also written after mere contact with a peer, so it counts only with new
         // entries.
         let has_entries = writes_to(&[Table::Entries]);
@@ -134,6 +136,7 @@ impl Changes {
                 Some(Table::OwnLogs | Table::TheirLogs) => has_entries,
                 _ => continue,
             };
+
             let Some(id) = key[1..]
                 .first_chunk()
                 .copied()
@@ -141,6 +144,7 @@ impl Changes {
             else {
                 continue;
             };
+
             let kept = &mut *locked(&self.kept);
             kept.touched.add(id);
             if counts {
@@ -268,6 +272,7 @@ mod tests {
             changes.note_records((0..count).map(change).collect());
         };
         assert_eq!(changes.take_records(), None);
+
         note(RECORDS_MAX);
         assert_eq!(changes.take_records().unwrap().len(), RECORDS_MAX);
         note(RECORDS_MAX + 1);

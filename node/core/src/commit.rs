@@ -46,6 +46,7 @@ impl Uncommitted {
             self.overflow.is_none(),
             "a full batch is committed before the next step"
         );
+
         if self.writes.is_empty()
             || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES
         {
@@ -53,6 +54,7 @@ impl Uncommitted {
         } else {
             self.overflow = Some(step.writes);
         }
+
         self.replaces_vault |= step
             .effects
             .iter()

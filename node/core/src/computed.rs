@@ -151,10 +151,12 @@ fn age(birthday: &str, as_of: &AsOf) -> Result<i16, Lack> {
         .parse::<Date>()
         .map_err(|_| Lack::Birthday)?;
     let on = as_of.first;
+
     // Address books write the year 1604 or 0 for a birthday whose year is not known.
     if born.year() < 1900 || born > on.last_of_month() {
         return Err(Lack::Birthday);
     }
+
     Ok(
         (on.year() - born.year() - i16::from((on.month(), on.day()) < (born.month(), born.day())))
             .max(0),
@@ -207,6 +209,7 @@ fn yearly(books: &Books, as_of: &AsOf) -> Result<i64, Lack> {
     if days.len() < READING_DAYS_MIN {
         return Err(Lack::Readings);
     }
+
     Ok(rounded(
         days.iter().sum::<Decimal>() * Decimal::from(365) / Decimal::from(days.len()),
         500,
@@ -225,6 +228,7 @@ fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
     }
     let mut days = BTreeMap::<Date, Day>::new();
     let year = as_of.year_before();
+
     for reading in readings
         .iter()
         .filter(|reading| reading.end_s - reading.start_s <= HOUR_S)
@@ -232,6 +236,7 @@ fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
         let Ok(start) = jiff::Timestamp::from_second(reading.start_s) else {
             continue;
         };
+
         let start = as_of.zone.to_datetime(start);
         if year.contains(&start.date()) {
             let day = days.entry(start.date()).or_default();
@@ -246,12 +251,14 @@ fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
             };
         }
     }
+
     days.retain(|_, day| day.covered_s >= WHOLE_DAY_S);
     let all: Decimal = days.values().map(|day| day.all).sum();
     let night: Decimal = days.values().map(|day| day.night).sum();
     if days.len() < READING_DAYS_MIN || all <= Decimal::ZERO {
         return Err(Lack::HourlyReadings);
     }
+
     Ok(rounded(
         night.clamp(Decimal::ZERO, all) * Decimal::ONE_HUNDRED / all,
         10,
@@ -279,6 +286,7 @@ fn monthly<'b>(
         *count += 1;
         months.insert(line.day.first_of_month());
     }
+
     let main = lines.into_iter().max_by_key(|(_, (count, _))| *count);
     let (currency, (_, months)) = main
         .filter(|(_, (_, months))| months.len() >= STATEMENT_MONTHS_MIN)
@@ -289,6 +297,7 @@ fn monthly<'b>(
         .filter(|(line, _)| counts(line))
         .map(|(_, amount)| amount)
         .sum();
+
     // A file may have any text in its column for the currency, and that must not leave.
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
     let mean = rounded(sum / Decimal::from(months.len()), step, MONTHLY_MAX);

@@ -130,6 +130,7 @@ impl DiskWatch {
             }
             news.push(Event::Room { is_short });
         }
+
         if is_full != std::mem::replace(&mut self.is_full, is_full) {
             if is_full {
                 tracing::warn!(
@@ -191,6 +192,7 @@ mod tests {
             "[Full { is_full: true }]"
         );
         assert_eq!(told(&mut room, 1), "[]");
+
         room.begin();
         assert_eq!(
             told(&mut room, 1),

@@ -113,6 +113,7 @@ pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (Stri
             name: hex(&at.name.0),
         };
         let markets = counter.iter().map(listed_box).collect();
+
         let file = DomainFile {
             format: 1,
             keys: [key_text(key)],
@@ -122,10 +123,12 @@ pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (Stri
             markets,
         };
         let text = serde_json::to_string(&file).expect("it is plain data");
+
         // An editor may add a line's end.
         if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
             return (text, listed);
         }
+
         most = (most - 1).max(1);
         listed
             .shards
@@ -266,6 +269,7 @@ mod tests {
         };
         let (text, _) = write(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
         assert!(text.len() < FILE_MAX_BYTES);
+
         let file = serde_json::from_str(&text).unwrap();
         assert_eq!(keys_in(&file), [key_text(&[7; 32])]);
         assert_eq!(
@@ -286,6 +290,7 @@ mod tests {
             };
             let (text, listed) = write(&[7; 32], &[], all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
+
             let read = listed_in(&serde_json::from_str(&text).unwrap());
             assert!(covers(&read, &listed) && !covers(&read, &all));
             assert_eq!(read.shards[99], [address(100)]);

@@ -64,6 +64,7 @@ fn json_of(watched: &WatchEvent) -> serde_json::Value {
         selectors,
         path,
     } = watched.clone();
+
     let event = EventJson {
         event: event.into(),
         at: known_time(at),
@@ -103,6 +104,7 @@ impl EventBuffer {
             }
             kept.events.push_back(Arc::new(event));
         }
+
         let newest = kept.dropped + kept.events.len() as u64;
         drop(kept);
         self.newest.send_replace(newest);
@@ -159,6 +161,7 @@ impl EventBuffer {
                 count: kept.dropped.checked_sub(after),
             });
         }
+
         let place = usize::try_from(after - kept.dropped).expect("the ring is small");
         Ok(kept
             .events
@@ -229,6 +232,7 @@ impl Watcher {
                     });
                 }
             }
+
             tokio::select! {
                             changed = self.newest.changed() => changed.ok()?,
             _ = self.stopping.wait_for(|stopping| *stopping) => return None,
@@ -277,6 +281,7 @@ mod tests {
         event_buffer.push([happening("granted")]);
         let after = event_buffer.after(None);
         assert_eq!(event_buffer.next(after).unwrap().map(|told| told.0), None);
+
         event_buffer.push([happening("revoked")]);
         let (number, told) = event_buffer.next(after).unwrap().unwrap();
         assert_eq!((number, told.event), (2, "revoked"));
@@ -298,6 +303,7 @@ mod tests {
             .unwrap();
         let newest = event_buffer.newest.subscribe();
         let heard = Arc::new(AtomicU64::new(0));
+
         let mut watcher = Watcher {
             event_buffer: Arc::clone(&event_buffer),
             newest,
@@ -305,6 +311,7 @@ mod tests {
             after: 0,
             _seat: seat,
         };
+
         // Each event is pushed as soon as the previous one was received, which races with the
         // watcher going to sleep.
         let seen = Arc::clone(&heard);
@@ -316,6 +323,7 @@ mod tests {
                 event_buffer.push([happening("used")]);
             }
         });
+
         for number in 1..=TIMES {
             let next = tokio::time::timeout(Duration::from_secs(10), watcher.next()).await;
             assert!(
@@ -365,6 +373,7 @@ mod tests {
                 "{last_id}"
             );
         }
+
         event_buffer.push([happening("revoked")]);
         assert_eq!(event_buffer.next(1).unwrap().unwrap().1.event, "revoked");
     }

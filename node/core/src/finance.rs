@@ -212,6 +212,7 @@ impl Books {
         drop_booked(&mut all);
         corrections::settle_roles(&mut all);
         transfers::settle(&mut all, &ledgers);
+
         // Matching the two ends of a transfer is a guess too.
         corrections::settle_roles(&mut all);
         refunds::settle(&mut all, &ledgers);
@@ -229,6 +230,7 @@ impl Books {
                 {
                     self.dealings.add(payee, means, payment.day);
                 }
+
                 match (role, is_credit) {
                     (Role::Refund, _) => self.refunds.push(payment),
                     (Role::Income, true) if !payment.is_foreign => {
@@ -260,6 +262,7 @@ impl Books {
                 None
             },
         );
+
         // Collecting reuses the memory of the movements.
         self.payments = spent.collect();
         self.payments.shrink_to_fit();
@@ -319,6 +322,7 @@ fn read_owner(name: &str, each: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
             owner.set_country(row.label("country"));
         }
     });
+
     each("account", &mut |row| {
         // People also note the accounts that they pay into.
         let holder = payee::key(row.text("holder"));
@@ -339,6 +343,7 @@ fn drop_booked(all: &mut Vec<Movement>) {
     if all.iter().all(|one| one.company.is_none()) {
         return;
     }
+
     let at_bank = all
         .iter()
         .enumerate()
@@ -350,6 +355,7 @@ fn drop_booked(all: &mut Vec<Movement>) {
         let Some(company) = &one.company else {
             return false;
         };
+
         let on = |days, at| {
             (
                 one.is_credit,
@@ -358,6 +364,7 @@ fn drop_booked(all: &mut Vec<Movement>) {
                 at,
             )
         };
+
         let mut near = booked
             .range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX))
             .take(COMPARED_MAX);

@@ -80,6 +80,7 @@ impl Index {
         if !record.fields.is_empty() {
             encoding::encode(record, true, &mut self.encoded);
         }
+
         if Record::first(&self.encoded).is_some_and(|whole| !self.budgets.admit(whole)) {
             self.encoded.fill(0);
             self.encoded.clear();
@@ -88,6 +89,7 @@ impl Index {
                 .into_iter()
                 .for_each(|lean| self.budgets.add(lean));
         }
+
         let new = Record::first(&self.encoded);
         self.are_books_stale = self.are_books_stale
             || self
@@ -97,11 +99,13 @@ impl Index {
         if old.is_some() {
             table.remove(record.id);
         }
+
         match new {
             Some(new) => table.insert(new),
             None if table.records == 0 => drop(self.tables.remove(record.kind)),
             None => {}
         }
+
         self.encoded.fill(0);
         self.encoded.clear();
         self.encoded.shrink_to(ENCODED_BYTES);

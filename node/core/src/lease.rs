@@ -142,6 +142,7 @@ impl Lease {
         let Some(shared) = &self.0 else {
             return std::future::pending().await;
         };
+
         let mut stage = shared.stage.subscribe();
         loop {
             if let Err(failure) = self.confirm() {

@@ -63,6 +63,7 @@ pub async fn fetch_backup(
         .backup(&BoxSecret::of_backup(&key, &url))
         .await
         .map_err(|error| error.at(&url))?;
+
     Ok((
         fetched.ok_or_else(|| NodeRefusal::NoMarketBackup {
             market: url.to_string(),
@@ -92,6 +93,7 @@ impl<R: Read> Opened<R> {
                 version: version.into(),
             }),
         })?;
+
         let vault = vault.unlock_phrase(&phrase).map_err(|error| match error {
             UnlockError::TooLittleMemory { kib } => {
                 NodeRefusal::TooLittleMemory { kib: kib.into() }.into()
@@ -128,6 +130,7 @@ impl<R: Read> Opened<R> {
             }
             batch.put(key, value);
         }
+
         store.commit(&batch).and_then(|()| store.check())?;
         let vault = &self.vault;
         let kind = self.about.kind.into_kind();
@@ -138,6 +141,7 @@ impl<R: Read> Opened<R> {
             Err(StoreFault::Older) => return Err(read_failure(&self.path, ReadError::Older)),
             begun => begun?,
         }
+
         let mut tx = Tx::new(store, vault, rng, now);
         DROPPED
             .into_iter()

@@ -27,6 +27,7 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     if api.is_company() {
         api.run(allod_protocol::sharing::audit::Exported).await?;
     }
+
     let made = api.node().backup().await?;
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
@@ -34,6 +35,7 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
         (BACKUP_RECORDS_HEADER, made.about.records.to_string()),
         (BACKUP_TIME_HEADER, known_time(made.about.at)),
     ];
+
     // After an error the connection breaks off, so the caller sees that something is missing.
     let at = made.about.at;
     let state = (File::from_std(made.file), made.size_bytes, api, permit);

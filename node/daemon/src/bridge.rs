@@ -255,6 +255,7 @@ impl Bridge {
                     self.send(NetworkCommand::Close { link });
                     return None;
                 }
+
                 self.links.insert(link);
                 let outbound_id = dialled.and_then(|outbound_id| self.ours(outbound_id));
                 if let Some(outbound_id) = outbound_id {
@@ -263,6 +264,7 @@ impl Bridge {
                         is_up: true,
                     });
                 }
+
                 origin.map_or(Event::LinkUp { link, outbound_id }, |origin| {
                     Event::Called { link, origin }
                 })
@@ -447,6 +449,7 @@ impl Bridge {
         {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
+
         if let NetworkCommand::Request {
             outbound_id, link, ..
         } = &command
@@ -513,6 +516,7 @@ mod tests {
                 true,
             );
         }
+
         bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
         bridge.close_all();
         assert!(matches!(
@@ -538,6 +542,7 @@ mod tests {
         let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else {
             panic!("nothing was sent")
         };
+
         let answer = NetworkEvent::Answered {
             outbound_id,
             bytes: Vec::new().into(),

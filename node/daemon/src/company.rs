@@ -84,6 +84,7 @@ impl Company {
         let Some(shard) = &node.shard else {
             return node.engine.run_erased(command).await;
         };
+
         let is_price = matches!(command.bare(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
         let is_bulk = is_price
             || matches!(
@@ -97,6 +98,7 @@ impl Company {
             // The same record may have been written through another shard a moment ago.
             self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
         }
+
         let changed = ChangedNames::default();
         let losses = self.progress.borrow().losses;
         let answer = node
@@ -106,6 +108,7 @@ impl Company {
         let Some(names) = changed.get().filter(|names| !names.is_empty()) else {
             return Ok(answer);
         };
+
         let version = self
             .round()
             .await
@@ -117,6 +120,7 @@ impl Company {
                 .get(*name)
                 .is_some_and(|at| *at > losses)
         };
+
         if let Some(name) = names.iter().find(is_lost) {
             let (sort, id) = name.split_once('/').unwrap_or_default();
             return Err(NodeRefusal::CompanyConflict {
@@ -125,6 +129,7 @@ impl Company {
             }
             .into());
         }
+
         if !is_bulk {
             spread(shard, version).await;
         }

@@ -43,11 +43,13 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         )
         .await;
     }
+
     let dir = node.home.clone();
     let settings = node.settings.clone();
     let kept = blocking(move || Ok(shard::examine(&dir, &settings)))
         .await
         .unwrap_or_default();
+
     // A standby has no engine, and a writer's engine waits while the database is away.
     let serving = async {
         let sample = node
@@ -62,6 +64,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
             Some(_) => Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64),
             None => store(node).await,
         };
+
         examine_serving(
             node,
             [kept.clone(), vec![store]].concat(),
@@ -69,6 +72,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         )
         .await
     };
+
     tokio::select! {
         biased;
         _ = node.lease.lapsed() => {}
@@ -78,6 +82,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         true => Check::ok("node", "doctor-standby"),
         false => Check::bad("node", "doctor-writer-waits"),
     };
+
     [
         vec![home(&node.home)],
         kept,
@@ -96,6 +101,7 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     let known = peers.as_deref().unwrap_or_default();
     let bound = node.listening();
     let kind = node.settings.kind;
+
     // A company is never advised to take a port other than the one that it has, or had.
     let told = known.iter().flat_map(|peer| &peer.told_addresses);
     let port = port_of(&bound)
@@ -107,6 +113,7 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         NodeReach::Market => Check::ok("reachability", "doctor-listen-market"),
         NodeReach::Direct | NodeReach::None => listening(&bound, &node.announced(), kind, port),
     };
+
     // These two findings mean that no market of ours answers, so any other was named by an
     // invitation.
     let has_named = known
@@ -128,6 +135,7 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     let reachability = with_evidence(reachability, node.seen_from_outside(reach))
         .into_iter()
         .chain(left);
+
     // A company's silent markets are among the checks that it shares with Today and the metrics.
     let silent = if kind == KindWord::Vendor {
         Vec::new()
@@ -141,6 +149,7 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
         .chain(reachability)
         .chain(markets(&silent, known, reach))
         .chain([reached(peers.as_deref()), memory()]);
+
     // That finding counts the peers "in all".
     let is_true = |check: &Check| sample.is_none() || check.id != "doctor-peers-ok";
     let checks = checks
@@ -155,6 +164,7 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
     let Some(outside) = outside else {
         return Vec::from_iter(finding);
     };
+
     let router = outside
         .router_problem()
         .map(|why| Check::bad(NAME, "node-not-forwarded").text("why", why));
@@ -166,6 +176,7 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
         .as_ref()
         .is_some_and(|finding| finding.ok)
         .then_some(evidence);
+
     // A finding that passes says that the address is untested, which it is not once a customer has
     // used it.
     let is_tested = outside.reached.is_some() && !outside.only_by_market;
@@ -187,6 +198,7 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
         .iter()
         .flat_map(|peer| peer.concerns.iter().map(|concern| (&peer.peer, concern)));
     let mut found = Vec::new();
+
     for (peer, concern) in all
         .filter(|(_, concern)| belongs_to(concern) == check.name)
         .take(NAMED_MAX)
@@ -198,6 +210,7 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
                 .number("count", count),
         );
     }
+
     if !check.ok || found.is_empty() {
         found.insert(0, check);
     }
@@ -253,6 +266,7 @@ fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) 
     if bound.is_empty() {
         return bad("doctor-listen-none");
     }
+
     let told = if announced.is_empty() {
         bound
     } else {
@@ -288,9 +302,11 @@ fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
             .any(|told| present.contains(told)))
         .then(|| first.clone())
     };
+
     let away = peers
         .iter()
         .filter(|peer| peer.state == PeerState::Paired && !peer.online);
+
     // Those who share a market with us need no address.
     let away = away.filter(|peer| peer.markets.is_empty());
     let old: Vec<String> = away.filter_map(old_address).collect();
@@ -305,6 +321,7 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
     let silent = silent
         .iter()
         .map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()));
+
     // With a public address of ours, the peer calls us.
     let lacking = peers
         .iter()
@@ -324,6 +341,7 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
                 "doctor-market-needed"
             },
         );
+
         check
             .text("peer", &peer.peer)
             .text("market", theirs.unwrap_or_default())
@@ -336,6 +354,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     let Some(peers) = peers else {
         return Check::bad(NAME, "doctor-peers-locked");
     };
+
     let all = |id, wanted: &dyn Fn(&PeerView) -> bool| {
         let names = peers
             .iter()
@@ -344,6 +363,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
             .join(", ");
         (!names.is_empty()).then(|| Check::bad(NAME, id).text("peers", names))
     };
+
     let restored = || {
         let first = peers
             .iter()
@@ -353,6 +373,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
                 .text("peer", &first.peer),
         )
     };
+
     let problem = |peer: &PeerView| {
         if peer.state == PeerState::Paired && !peer.online && !is_phone(peer) {
             peer.last_problem
@@ -365,6 +386,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .iter()
         .filter(|peer| peer.state == PeerState::Paired)
         .count() as u64;
+
     // The most serious finding comes first.
     doubted(peers, |id| {
         !id.ends_with("paused") && id != "doubt-we-are-older"
@@ -666,6 +688,7 @@ mod tests {
             );
             (check.ok, check.id)
         };
+
         let unseen = [
             "/ip4/127.0.0.1/tcp/1",
             "/ip6/::1/tcp/1",
@@ -676,6 +699,7 @@ mod tests {
             let public = ["/ip4/192.168.1.2/tcp/1", "/ip4/203.0.113.7/tcp/1"];
             assert_eq!(looked_at(&public, kind), (true, "doctor-listen-public"));
         }
+
         for private in [
             "/ip4/192.168.1.2/tcp/1",
             "/ip4/172.17.0.2/tcp/1",

@@ -118,6 +118,7 @@ impl Driver {
                 courier_turns: Turns::new(),
                 snapshots: Vec::new(),
             };
+
             // The panic hook has logged the location. Here a panic only leads to an orderly
             // shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
@@ -134,6 +135,7 @@ impl Driver {
                 Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
             };
             running.refuse_everyone(&ended);
+
             // Closing the store writes too.
             let released = running.driver.reserve.release(0);
             drop(running);
@@ -144,6 +146,7 @@ impl Driver {
             }
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
+
         (
             EngineHandle {
                 orders: orders_in,
@@ -198,6 +201,7 @@ impl Running {
         if self.counted == Counted::SoFar {
             self.counted = self.driver.store.count_on()?;
         }
+
         let mut steps = Uncommitted::default();
         let mut next = Some(self.next_allowed());
         self.await_lease()?;
@@ -229,9 +233,11 @@ impl Running {
                 Input::NobodyLeft => return Err(ThreadExit::Stopped),
                 Input::NetworkGone => return Err(ThreadExit::Network),
             };
+
             if let Some(event) = event {
                 self.step(event, &mut steps)?;
             }
+
             count += 1;
             let before = std::mem::replace(&mut stepped, self.driver.clock.now().running);
             if let Some(arrival) = direct {
@@ -239,11 +245,13 @@ impl Running {
             } else if let Some(arrival) = through_market {
                 self.courier_turns.took(arrival, stepped - before);
             }
+
             let has_room =
                 count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !steps.is_full();
             let more = has_room && control.is_none();
             next = if more { self.waiting() } else { None };
         }
+
         self.finish(steps)?;
         self.back_up_on(began)?;
         Ok(control)
@@ -279,6 +287,7 @@ impl Running {
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());
         }
+
         let refusal = match &self.machine {
             None => Refusal::Locked {},
             Some(_) if self.tickets.len() >= TICKETS_MAX => Refusal::Busy {},
@@ -297,6 +306,7 @@ impl Running {
         let Some(machine) = &mut self.machine else {
             return Ok(());
         };
+
         let Driver {
             store, clock, rng, ..
         } = &mut self.driver;
@@ -337,6 +347,7 @@ impl Running {
             }
             Ok(())
         });
+
         let effects = committed
             .now_or_never()
             .expect("this store blocks, so nothing is awaited")?;
@@ -510,10 +521,12 @@ impl Running {
             drop(making);
             let _ = told.send(Err(Refusal::Locked {}.into()));
         }
+
         self.close()?;
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(Refusal::Locked {}.into()));
         }
+
         self.driver.bridge.close_all();
         self.courier_turns = Turns::new();
         // The recent events name fields and peers, which a locked node must not reveal.
@@ -572,6 +585,7 @@ impl Running {
         for (_, told) in self.tickets.drain() {
             let _ = told.send(Err(ended.after_handling()));
         }
+
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
             if let Order::Command { told, .. } = order {

@@ -103,6 +103,7 @@ impl Puppet {
                         selectors: Vec::new(),
                         path: Some(item.path.to_string()),
                     }));
+
                     step.changed
                         .push(RecordChange::Record(item.path.record.clone()));
                     written.push(Written {
@@ -215,6 +216,7 @@ impl Machine for Puppet {
                 "a write is not seen by the next step"
             );
         }
+
         let seen = match &event {
             Event::Command { command, .. } => {
                 let name = format!("{command:?}");

@@ -102,6 +102,7 @@ impl EngineHandle {
                 TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
             })?;
         let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
+
         // The process may have been frozen since the engine answered, and its caller may be about
         // to send something.
         self.leased()

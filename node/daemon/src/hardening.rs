@@ -24,6 +24,7 @@ pub fn harden() -> Result<(), Failure> {
     })?;
     lock_memory();
     map_large_buffers();
+
     // A node without file descriptors is unreachable.
     if let Some(allowed) = allow_files(FILES_WANTED).filter(|allowed| *allowed < FILES_MIN) {
         return Err(NodeRefusal::TooFewFiles {
@@ -32,6 +33,7 @@ pub fn harden() -> Result<(), Failure> {
         }
         .into());
     }
+
     panic::set_hook(Box::new(|panic| {
         if let Err(failure) = clock::confirm() {
             // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
@@ -42,6 +44,7 @@ pub fn harden() -> Result<(), Failure> {
             );
             process::exit(1);
         }
+
         // Only the location is logged, since the message may contain a value.
         let place = panic
             .location()
@@ -85,6 +88,7 @@ mod tests {
             let _ = panic::catch_unwind(|| panic!("the value is {}", "canary"));
             return;
         }
+
         let child = passes_alone(
             ":",
             "hardening::tests::a_panic_is_logged_with_its_place_and_without_its_words",

@@ -41,12 +41,14 @@ impl HomeWatch {
                 }
                 .into();
             }
+
             if let Err(failure) = clock::confirm() {
                 return failure;
             }
             if !self.socket.exists() {
                 self.socket_gone.notify_one();
             }
+
             let vault_file = Arc::clone(&self.vault_file);
             match blocking(move || vault_file.recreate_if_removed()).await {
                 Ok(false) => {}

@@ -152,6 +152,7 @@ impl Node {
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
+
         let locked = self
             .engine
             .store()
@@ -163,6 +164,7 @@ impl Node {
             // it.
             return self.engine.protect(new).await;
         }
+
         let file = Arc::clone(&self.vault_file);
         with_keys(move || {
             let mut rng = rng();
@@ -279,6 +281,7 @@ impl Node {
             }
             .into());
         }
+
         vault.set_store_created();
         let file = Arc::clone(&self.vault_file);
         let vault = with_keys(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;

@@ -51,12 +51,14 @@ async fn set_reach(api: Api, request: SetReach) -> Reply<ReachJson> {
     if !api.is_company() {
         return Err(Refusal::OnlyCompanies {}.into());
     }
+
     if request.router && request.address.is_some() {
         return Err(bad_parameter(
             "address",
             "does not go together with the router",
         ));
     }
+
     api.node()
         .to_its_end(|node| async move { node.set_reach(request).await })
         .await
@@ -91,6 +93,7 @@ impl Node {
             _ if file.forwarded.is_empty() => RouterState::Off,
             problem => problem.map_or(RouterState::Forwarding, state_of),
         };
+
         (self.settings.kind == KindWord::Vendor).then(|| OutsideJson {
             reached: reached.map(|at| Time(Timestamp::from_millis(at))),
             only_by_market: reach == NodeReach::Direct && reached.is_some() && direct.is_none(),
@@ -119,12 +122,14 @@ impl Node {
             typed: typed.unwrap_or_default(),
             forwarded,
         };
+
         if let Err(failure) = self.save_reach(&chosen).await {
             if request.router && former.is_empty() {
                 router::close(&chosen.forwarded).await;
             }
             return Err(failure);
         }
+
         *locked(&self.outside.problem) = None;
         self.announce(|announced| *announced = chosen).await;
         let left_open = !request.router && !former.is_empty() && !router::close(&former).await;
@@ -171,6 +176,7 @@ impl Node {
         if self.outside.file().forwarded.is_empty() {
             return None;
         }
+
         let renewed = router::forward(&self.listening()).await;
         match &renewed {
             // One lost packet is no reason to tell every customer that the address is gone.
@@ -184,6 +190,7 @@ impl Node {
                     .await,
             ),
         }
+
         let problem = renewed.as_ref().err().copied();
         *locked(&self.outside.problem) = problem;
         self.announce(|announced| announced.forwarded = renewed.unwrap_or_default())
@@ -205,6 +212,7 @@ impl Node {
             let is_due = |noted: Option<u64>| {
                 noted.is_none_or(|noted| Duration::from_millis(now.abs_diff(noted)) >= NOTED_EVERY)
             };
+
             if !is_direct {
                 if is_due(file.reached_by_market_ms) {
                     let _ = self
@@ -214,6 +222,7 @@ impl Node {
                 }
                 continue;
             }
+
             let from = *direct.borrow_and_update();
             let told = self.listening.told();
             let address = told
@@ -279,6 +288,7 @@ fn typed_addresses(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, No
         (.., Some((name, port))) => of_name(name).zip(port.parse().ok()),
         _ => of_name(text).zip(own_port),
     };
+
     let both = |(host, port)| {
         announced(&[
             format!("{host}/udp/{port}/quic-v1"),
@@ -315,6 +325,7 @@ mod tests {
         ] {
             assert_eq!(read(typed).as_deref(), Some(address));
         }
+
         let private = [
             "192.168.1.20",
             "100.64.0.7:4001",
@@ -323,6 +334,7 @@ mod tests {
             "till",
             "fd00::2",
         ];
+
         let malformed = [
             "",
             "shop.example:0",

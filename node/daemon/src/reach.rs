@@ -32,6 +32,7 @@ impl Node {
         let Ok(ours) = self.engine.output(Markets::List).await else {
             return (NodeReach::None, Vec::new());
         };
+
         let mut asked = JoinSet::new();
         for client in ours.iter().map(|market| self.markets.get(&market.access())) {
             asked.spawn(async move {
@@ -42,6 +43,7 @@ impl Node {
                 (!answers).then(|| client.url().clone())
             });
         }
+
         let silent = asked
             .join_all()
             .await
@@ -51,6 +53,7 @@ impl Node {
             .collect_vec();
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
+
         (
             reach_of(
                 &self.listening.told(),

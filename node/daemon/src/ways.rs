@@ -33,6 +33,7 @@ pub async fn keep_announcing(node: Arc<Node>) {
             }
         }
     };
+
     let admit = async {
         while node.lease.held().await {
             let _ = node
@@ -59,6 +60,7 @@ impl Node {
         let Some(shard) = &self.shard else {
             return Ok(Vec::new());
         };
+
         let mut members = shard.members();
         members.retain(|member| member.row.state != State::Filling);
         let unknown = || NodeRefusal::ShardAway {

@@ -148,6 +148,7 @@ impl<W: Write> Document<W> {
             return Ok(rest.is_empty()
                 || self.add(&json!({ "record": record["record"], "fields": rest }))?);
         }
+
         match self.format {
             ExportFormat::Json => {
                 let comma = if self.records == 0 { "" } else { "," };
@@ -164,6 +165,7 @@ impl<W: Write> Document<W> {
                 None => return Ok(false),
             },
         }
+
         self.records += 1;
         Ok(true)
     }
@@ -220,6 +222,7 @@ mod tests {
             Scalar::Instant(moment("2026-11-24T05:45:00.123456Z")),
             Scalar::Bytes(vec![0, 255, 10]),
         ];
+
         let pairs = scalars
             .iter()
             .cloned()
@@ -285,6 +288,7 @@ mod tests {
             Type::iter().all(|value_type| types.contains(&value_type)),
             "a type is missing from this test"
         );
+
         let imported = import::read(
             &written(&records()),
             import::Hints::of("export.json", None, None),
@@ -294,6 +298,7 @@ mod tests {
             (imported.format, imported.skipped.len()),
             (Format::Allod, 0)
         );
+
         for ((record, fields), back) in records().iter().zip(&imported.records) {
             assert_eq!((&back.record, &back.fields), (record, fields));
         }
@@ -337,6 +342,7 @@ mod tests {
             });
             known.collect::<std::collections::BTreeSet<_>>()
         };
+
         for format in [ExportFormat::Vcard, ExportFormat::Ics] {
             let files = files
                 .iter()
@@ -345,6 +351,7 @@ mod tests {
                 .flat_map(|file| read(&std::fs::read(file).unwrap()))
                 .collect();
             assert!(records.len() > 2, "{format:?}");
+
             for record in records.chunks(1) {
                 let file = written_as(format, record);
                 assert!(
@@ -379,6 +386,7 @@ mod tests {
         for format in [ExportFormat::Vcard, ExportFormat::Ics] {
             assert!(text(format).contains("TEL:2") && !text(format).contains("\nTEL:2"));
         }
+
         let table =
             "\u{feff}id,date,note,phone,url\r\nb,2026-01-02,'=cmd|A0,+33 1,\"x\r\nTEL:2\"\r\n";
         assert_eq!(text(ExportFormat::Csv), table);

@@ -214,6 +214,7 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
     }
+
     let format = match hints.format {
         Some(format) => format,
         None => detect::format(bytes, hints.name)
@@ -226,6 +227,7 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
             column: column.to_owned(),
         });
     }
+
     let imported = format.read(bytes, &hints)?;
     if imported.records.is_empty() {
         let looks_like = detect::empty_handed(bytes, imported.format);
@@ -305,6 +307,7 @@ impl Collected {
         if !self.budget.takes_record(&record) {
             return Err(TOO_MUCH);
         }
+
         match record.fields.len() {
             0 => self.skip(place, Reason::NoValue {}),
             1..=FIELDS_PER_RECORD_MAX => self.records.push(&record),

@@ -120,6 +120,7 @@ impl Invoice {
         {
             return Err(InvoiceError("currency", "must be a code such as EUR"));
         }
+
         let account =
             |text| iban::parse(text).ok_or(InvoiceError("payment_account", "must be an IBAN"));
         if self
@@ -129,6 +130,7 @@ impl Invoice {
         {
             return Err(InvoiceError("note", "has more than 2,000 characters"));
         }
+
         let texts = [
             ("number", Some(own)),
             ("date", Some(issued)),
@@ -150,6 +152,7 @@ impl Invoice {
             ),
             ("text", self.note.clone()),
         ];
+
         let mut fields = Vec::from_iter(
             texts
                 .into_iter()
@@ -158,6 +161,7 @@ impl Invoice {
         if !lines.is_empty() {
             fields.push(("lines", Value::List(lines)));
         }
+
         fields.extend(self.original_fields()?);
         Ok(fields)
     }
@@ -176,6 +180,7 @@ impl Invoice {
                 total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?,
             ));
         }
+
         let bad_line = InvoiceError(
             "lines",
             "must be at most 200, each with a name and with decimal numbers as text",
@@ -195,6 +200,7 @@ impl Invoice {
             {
                 return Err(bad_line);
             }
+
             net += own;
             tax += own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
             let count = number(&line.quantity)?
@@ -209,9 +215,11 @@ impl Invoice {
                 with_cents(own)
             )));
         }
+
         let vat_or_computed =
             vat.unwrap_or(tax.round_dp_with_strategy(2, RoundingStrategy::MidpointAwayFromZero));
         let sum = net + vat_or_computed;
+
         // A program may round the VAT of each line.
         if total.is_some_and(|total| (total - sum).abs() > Decimal::new(lines.len() as i64, 2)) {
             return Err(InvoiceError(
@@ -219,6 +227,7 @@ impl Invoice {
                 "is not the sum of the lines and their VAT",
             ));
         }
+
         let total = total.unwrap_or(sum);
         Ok((lines, Some(vat.unwrap_or(total - net)), total))
     }
@@ -227,6 +236,7 @@ impl Invoice {
         let Some(encoded) = &self.original else {
             return Ok(Vec::new());
         };
+
         let wrong = InvoiceError(
             "original",
             "must be a PDF or XML file of at most 700 KiB, in Base64",
@@ -296,6 +306,7 @@ mod tests {
             ..Invoice::default()
         };
         let fields = good.fields().unwrap();
+
         let of = |name| {
             fields
                 .iter()
@@ -308,6 +319,7 @@ mod tests {
             [good.id(), of("total"), of("vat"), of("payable")],
             ["2026-0042", "97.00", "14.95", "77.00"]
         );
+
         for (name, wrong) in [
             (
                 "number",

@@ -240,6 +240,7 @@ mod tests {
                 Scalar::Boolean(true)
             ])
         );
+
         let Value::Map(pairs) = value(
             Type::Map,
             r#"{"b": 1, "a": {"type": "date", "value": "2026-11-24"}}"#,

@@ -60,6 +60,7 @@ pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<
     {
         return Some(bytes.to_vec());
     }
+
     let raw = mail
         .raw_message
         .get(part.offset_body as usize..part.offset_end as usize)?;

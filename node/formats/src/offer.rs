@@ -94,6 +94,7 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
     let purpose = file
         .get("purpose")
         .map(|purpose| purpose.word(Purpose::all(), |word| Purpose::parse(word).ok()));
+
     let offer = Offer {
         name,
         category,
@@ -127,6 +128,7 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
             .list("terms", terms_code)?
             .unwrap_or(defaults.terms.clone()),
     };
+
     if offer.is_within_limits() {
         Ok(offer)
     } else {
@@ -156,6 +158,7 @@ pub fn write(offer: &Offer) -> Json {
         .into_iter()
         .find(|unit| offer.keeps_s.is_multiple_of(unit.0))
         .unwrap_or((1, 's'));
+
     json!({
         "name": offer.name,
         "category": offer.category.as_str(),
@@ -218,6 +221,7 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
     let answer = member
         .required("answer")?
         .word(names, ComputedAnswer::parse)?;
+
     // An amount is always in the currency of the price.
     let number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {
         Some(amount) if amount.currency == currency => Ok(amount.decimal()),
@@ -244,6 +248,7 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
         (Some(min), Some(max)) => has_order && min.millionths() <= max.millionths(),
         _ => has_order,
     };
+
     let criterion = Criterion {
         answer: answer.as_str().to_owned(),
         min,
@@ -282,6 +287,7 @@ fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Sca
         };
         read.push((fact.name.clone(), scalar));
     }
+
     read.sort_by(|one, other| one.0.cmp(&other.0));
     Ok(read)
 }

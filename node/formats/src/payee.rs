@@ -69,9 +69,11 @@ pub fn key(name: &str) -> String {
             .filter(|letter| !is_combining_mark(*letter))
             .collect(),
     };
+
     if bare.chars().all(char::is_alphanumeric) {
         return bare;
     }
+
     bare.split(|letter: char| !letter.is_alphanumeric())
         .filter(|word| !word.is_empty())
         .collect::<Vec<_>>()

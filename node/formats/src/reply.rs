@@ -102,10 +102,12 @@ impl Contents {
                 ..contents
             };
         };
+
         contents.gather(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
             contents.look_for(sought, &mime::content(&mail, part).unwrap_or_default());
         }
+
         // Mail servers often cut or garble the mail that they return, and their report must still
         // be read.
         let body = mail
@@ -148,6 +150,7 @@ impl Contents {
                 } else {
                     "file"
                 });
+
             match mime::content(mail, part) {
                 _ if is_logo || media.ends_with("-signature") => {}
                 Some(bytes) if bytes.is_empty() => {}
@@ -186,6 +189,7 @@ impl Contents {
             .trim_end()
             .to_owned();
         self.files.truncate(FILES_MAX);
+
         for file in &mut self.files {
             // The end of a name says what the file is.
             let name = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default());

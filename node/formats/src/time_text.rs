@@ -32,6 +32,7 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
+
     let seconds_each = match unit {
         's' => 1,
         'm' => 60,
@@ -70,6 +71,7 @@ pub fn parse_time(
             Meaning::Since => now.before(span),
         });
     }
+
     if text.len() == 10 {
         let date: Date = text.parse().ok()?;
         let day_start = |date: Date| {
@@ -282,6 +284,7 @@ mod tests {
         )
         .unwrap();
         assert_eq!(time, now_fixed());
+
         for text in [
             "tomorrow",
             "2026-13-01",

@@ -142,6 +142,7 @@ impl Making {
                 self.aside_bytes -= size_bytes(&key, value.as_deref());
                 rows.insert(key, value);
             }
+
             for (key, value) in rows {
                 value
                     .iter()
@@ -208,6 +209,7 @@ mod tests {
             let mut making =
                 Making::begin(tempfile::tempfile().unwrap(), about.clone(), &vault).unwrap();
             let mut pieces = 0;
+
             loop {
                 // Rows are added, changed and removed on both sides of the copied ones, many of
                 // them repeatedly.
@@ -219,6 +221,7 @@ mod tests {
                         _ => {}
                     }
                 }
+
                 making.before_commit(&store, &batch).unwrap();
                 store.commit(&batch).unwrap();
                 pieces += 1;
@@ -231,6 +234,7 @@ mod tests {
                 "{count} rows were copied in one piece"
             );
             assert_eq!(making.aside_bytes(), 0);
+
             let made = making.end().unwrap();
             assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
             let mut backup = ClosedBackup::read(made.file)

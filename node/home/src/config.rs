@@ -194,6 +194,7 @@ pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
             all.push(normal);
         }
     }
+
     if all.len() > ADDRESSES_MAX {
         return Err(NodeRefusal::TooManyAnnounced {
             most: ADDRESSES_MAX as u64,
@@ -348,12 +349,14 @@ impl Settings {
             }
         };
         let AnyFormat { format } = toml::from_str(text).map_err(bad)?;
+
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer {
                 version: format.into(),
             }
             .into());
         }
+
         let settings: Self = toml::from_str(text).map_err(bad)?;
         // The format says nothing about rows in PostgreSQL, which the engine checks when it opens
         // them.
@@ -440,6 +443,7 @@ fn read_small(path: &Path) -> io::Result<String> {
             format!("{bytes} bytes are too many"),
         ));
     }
+
     let mut text = String::new();
     file.read_to_string(&mut text)?;
     Ok(text)
@@ -520,6 +524,7 @@ mod tests {
                     ("node-bad-settings", Code::Usage),
                     "{name:?}"
                 );
+
                 let Fact::Text(why) = &failure.facts[1].1 else {
                     panic!("a text")
                 };
@@ -602,6 +607,7 @@ mod tests {
                 .filter(|address| address.starts_with(every) && address.contains("/12345"));
             assert_eq!(there.count(), 2, "{listen:?}");
         }
+
         let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 12_345);
         assert!(
             person
@@ -696,9 +702,11 @@ mod tests {
                 .to_text(),
             )
         };
+
         let twice =
             ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
         assert_eq!(with(&twice).unwrap().announce, twice[1..]);
+
         let long = format!("/dns/{}/tcp/1", ["a"; 127].join("."));
         for bad in [
             "shop.example:4001",
@@ -716,6 +724,7 @@ mod tests {
                 "{why}"
             );
         }
+
         let many: Vec<String> = (0..=ADDRESSES_MAX)
             .map(|host| format!("/ip4/192.0.2.{host}/tcp/1"))
             .collect();

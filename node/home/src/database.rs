@@ -100,6 +100,7 @@ pub fn lasting(
             path: shown(path),
         }))
     };
+
     Ok(PostgresSettings {
         url_file: lasting(url_file)?,
         secret_file: lasting(secret_file)?,
@@ -129,6 +130,7 @@ pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Fai
     if content.len() > FILE_MAX_BYTES {
         return Err(refused("long").into());
     }
+
     Ok((
         target,
         Secret::of(&content).ok_or_else(|| refused("short"))?,

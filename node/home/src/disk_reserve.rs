@@ -62,12 +62,14 @@ impl Reserve {
         if !self.is_kept {
             return Released(None);
         }
+
         let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
         let lacking =
             Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
         if lacking == 0 {
             return Released(None);
         }
+
         let left = self.held_bytes().saturating_sub(lacking) / BLOCK_BYTES * BLOCK_BYTES;
         // Some file systems hand out freed blocks only after a sync.
         let _ = self
@@ -104,6 +106,7 @@ impl Reserve {
             return;
         }
         let Ok(file) = self.open() else { return };
+
         let mut piece = wanted - held;
         while piece >= BLOCK_BYTES {
             match disk::allocate(&file, held, piece).map_err(|error| error.kind()) {
@@ -180,6 +183,7 @@ mod tests {
         let reserve = Reserve::of(&home);
         drop(reserve.release(1 << 60));
         assert_eq!(fs::read(&other).unwrap(), b"precious");
+
         fs::rename(&home, outside.path().join("away")).unwrap();
         fs::create_dir(&home).unwrap();
         reserve.refill();

@@ -59,6 +59,7 @@ pub fn home(home: &Path) -> Check {
         }
         Err(other) => return Check::bad(NAME, "doctor-home-odd").text("detail", other.to_string()),
     }
+
     for name in [vault_file::FILE, config::FILE, allod_core::limits::SOCKET] {
         let path = home.join(name);
         if let Some(access) = file::shared(&path) {
@@ -104,6 +105,7 @@ pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     let Some(space) = space else {
         return Check::ok(NAME, "doctor-disk-unknown");
     };
+
     let free = space.free_bytes / MIB;
     let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
     match (space.is_full(), has_reserve) {

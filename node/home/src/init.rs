@@ -157,6 +157,7 @@ fn make(
     });
     let (vault, phrase) = Vault::create(protection, rng);
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng))?;
+
     // `join` allocates once, so it leaves no copy of the words behind.
     Ok(Initialised {
         node: settings.node,
@@ -173,6 +174,7 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
     if dir.join(vault_file::FILE).exists() || dir.join(config::FILE).exists() {
         return Err(NodeRefusal::HomeExists { home: shown(dir) }.into());
     }
+
     // A process that was killed before it wrote the marker may have left these two.
     let left = [dir.join(LOCK), home::unfinished(&dir.join(MARK))];
     match entries(dir) {
@@ -271,6 +273,7 @@ mod tests {
             ("alice", 24)
         );
         assert_eq!(mode(&dir), 0o700);
+
         for (part, expected) in [
             ("vault", 0o600),
             ("config.toml", 0o600),
@@ -279,6 +282,7 @@ mod tests {
         ] {
             assert_eq!(mode(&dir.join(part)), expected, "{part}");
         }
+
         let vault = VaultFile::of(&dir);
         let text = |text: &str| Zeroizing::new(text.to_owned());
         vault.open(&Key::Passphrase(text("open sesame"))).unwrap();
@@ -340,6 +344,7 @@ mod tests {
         });
         assert_eq!(unseen.unwrap_err().id, "node-stopping");
         assert!(is_half_made(&dir));
+
         let mut words = 0;
         let shown = past_the_lock(|| {
             init(options(&dir, None), |made| {
@@ -356,6 +361,7 @@ mod tests {
         if is_alone() {
             return init(options(Path::new("home"), None), |_| Ok::<(), Failure>(())).unwrap();
         }
+
         allod_platform::isolation::require_strace();
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().canonicalize().unwrap();
@@ -389,6 +395,7 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let whole = outside.path().join("whole");
         init_now(|| options(&whole, None)).unwrap();
+
         // Simulate an interruption after each write in turn.
         for cut in 0..5 {
             let dir = outside.path().join(format!("cut{cut}"));
@@ -403,6 +410,7 @@ mod tests {
                 }
             }
             assert!(is_half_made(&dir));
+
             init_now(|| options(&dir, None)).unwrap();
             assert!(!is_half_made(&dir));
             assert_ne!(
@@ -437,6 +445,7 @@ mod tests {
         for name in ["unfinished", "vault.new", "config.toml.new"] {
             fs::write(dir.join(name), "").unwrap();
         }
+
         for path in made_in(&dir) {
             assert!(
                 is_half_made(&dir),

@@ -147,6 +147,7 @@ mod tests {
             log::info!("canary");
             return;
         }
+
         let name =
             "logging::tests::a_line_from_the_log_crate_keeps_its_text_only_if_that_is_constant";
         let child = alone("export ALLOD_LOG=trace", name).output().unwrap();
@@ -165,6 +166,7 @@ mod tests {
             tracing::error!("nobody reads this");
             return;
         }
+
         let mut child = alone(
             "exec 2>/dev/full",
             "logging::tests::a_log_that_nobody_takes_ends_nothing",

@@ -56,10 +56,12 @@ impl PassphraseSources {
         if protection == ProtectionKind::None {
             return Ok(Key::None);
         }
+
         let credential = || Some(credentials?.join(CREDENTIAL)).filter(|path| path.exists());
         if let Some(file) = self.file.or_else(credential) {
             return read_file(&file).map(Key::Passphrase);
         }
+
         let prompt = self.prompt.ok_or(NodeRefusal::NoPassphrase {})?;
         prompt()
             .map(Key::Passphrase)
@@ -230,6 +232,7 @@ mod tests {
             }
         };
         assert_eq!(key(None), "from the prompt");
+
         std::fs::write(credentials.path().join("passphrase"), "from systemd\n").unwrap();
         assert_eq!(key(None), "from systemd");
         assert_eq!(key(Some(named.path().to_owned())), "from the file");
@@ -254,6 +257,7 @@ mod tests {
         let open = || allod_platform::home::Home::open(&home).map_err(Failure::from);
         let running = past_the_lock(open).unwrap();
         assert_eq!(set("open sesame").unwrap_err().id, "node-already-running");
+
         drop(running);
         for text in [
             "",
@@ -265,6 +269,7 @@ mod tests {
             assert_eq!(set(text).unwrap_err().id, "node-bad-passphrase");
         }
         assert_eq!(std::fs::read(vault.path()).unwrap(), before);
+
         past_the_lock(|| set("open sesame")).unwrap();
         assert!(
             vault

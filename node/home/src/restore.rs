@@ -64,6 +64,7 @@ pub fn restore(
     let mut opened = Opened::new(backup, path, &phrase)?;
     let unfinished = Unfinished::begin(&dir)?;
     let rng = &mut rng();
+
     let made = fill(&dir, engine, &mut opened, rng).and_then(|waiting| {
         let vault = &mut opened.vault;
         protect(vault, passphrase.as_ref(), rng);

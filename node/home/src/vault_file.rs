@@ -128,6 +128,7 @@ impl VaultFile {
             }
             Err(error) => return Err(Failure::io(&self.path, &error)),
         }
+
         if bytes.len() as u64 > VAULT_MAX_BYTES {
             return Err(NodeRefusal::VaultDamaged {}.into());
         }
@@ -160,6 +161,7 @@ impl VaultFile {
         if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
+
         match (Pinned::with_content(&self.path), &*newest) {
             (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
                 let bytes = removed.content().with_path(&self.path)?;
@@ -182,6 +184,7 @@ impl VaultFile {
             }
             .into());
         }
+
         let began = Instant::now();
         while let Err(error) = replace_file(&self.path, bytes) {
             if !is_out_of_files(&error) || began.elapsed() > FILES_AWAITED {
@@ -223,6 +226,7 @@ mod tests {
             "node-home-moved"
         );
         assert_eq!(fs::read(file.path()).unwrap(), theirs);
+
         fs::remove_file(file.path()).unwrap();
         assert!(file.recreate_if_removed().is_err());
         assert!(!file.path().exists());
@@ -234,20 +238,24 @@ mod tests {
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
         assert!(!file.recreate_if_removed().unwrap());
+
         let oldest = fs::read(file.path()).unwrap();
         vault.set_store_created();
         file.replace(&vault, &mut rng()).unwrap();
         let newest = fs::read(file.path()).unwrap();
         assert!(!file.recreate_if_removed().unwrap() && newest != oldest);
+
         for _ in 0..2 {
             fs::remove_file(file.path()).unwrap();
             assert!(file.recreate_if_removed().unwrap());
             assert_eq!(fs::read(file.path()).unwrap(), newest);
         }
+
         // A file that the owner put there counts as the newest.
         fs::rename(file.path(), home.dir().join("moved")).unwrap();
         fs::write(file.path(), &oldest).unwrap();
         assert!(!file.recreate_if_removed().unwrap());
+
         fs::remove_file(file.path()).unwrap();
         assert!(file.recreate_if_removed().unwrap());
         assert_eq!(fs::read(file.path()).unwrap(), oldest);
@@ -261,6 +269,7 @@ mod tests {
             passes_alone("ulimit -n 64", &format!("vault_file::tests::{test}"));
             return;
         }
+
         let home = TestHome::new(None);
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
@@ -273,6 +282,7 @@ mod tests {
             }
         };
         assert_eq!(full.raw_os_error(), Some(libc::EMFILE));
+
         vault.set_store_created();
         file.replace(&vault, &mut rng()).unwrap();
         drop(others);

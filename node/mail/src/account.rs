@@ -91,6 +91,7 @@ impl Server {
             }
             _ => (rest, None),
         };
+
         let security = match scheme {
             Some(scheme) => [Security::Tls, Security::StartTls]
                 .into_iter()
@@ -173,6 +174,7 @@ mod tests {
         ] {
             assert_eq!(read(typed).as_deref(), Some(meant));
         }
+
         for wrong in [
             "",
             "smtps://a.example",
@@ -192,6 +194,7 @@ mod tests {
                 && is_user("Ana Martin")
                 && Password::new("é \"\\").is_some()
         );
+
         for wrong in ["", "a@b.example\r\nDATA", "a\0@b.example"] {
             assert!(
                 !is_address(wrong) && !is_user(wrong) && Password::new(wrong).is_none(),

@@ -82,6 +82,7 @@ impl Imap {
         if server.security == Security::StartTls {
             stream = Connection::new(stream).start_tls().await?;
         }
+
         let stream: Box<dyn Stream> =
             Box::new(tls::handshake(stream, &server.host, ca.as_deref()).await?);
         let mut connection = Connection::new(stream);
@@ -105,6 +106,7 @@ impl Imap {
                 .any(|one| one.eq_ignore_ascii_case(word.as_bytes()))
         };
         self.0.may_identify = offers("ID");
+
         let outcome = if offers("AUTH=PLAIN") {
             let plain = Zeroizing::new(["", user, &password.0].join("\0"));
             self.0
@@ -121,6 +123,7 @@ impl Imap {
         } else {
             Err(Error::Misbehaved)
         };
+
         // The server's words are dropped, since they could repeat the password.
         outcome.map_err(|error| match error {
             Error::Rejected(said) if TRY_LATER.iter().any(|code| said.starts_with(code)) => {
@@ -176,6 +179,7 @@ impl Imap {
                 .and_then(number)
                 .unwrap_or(exists);
         };
+
         self.0
             .ask(
                 &format!("EXAMINE {}", quoted(folder)),
@@ -183,6 +187,7 @@ impl Imap {
                 note,
             )
             .await?;
+
         // A server without UIDVALIDITY costs only a second look at mails, since each is also known
         // by its digest.
         Ok(Examined {
@@ -214,6 +219,7 @@ impl Imap {
             if wanted.is_empty() {
                 break;
             }
+
             let items = format!(
                 "UID INTERNALDATE RFC822.SIZE {structure}BODY.PEEK[HEADER]<0.{HEADER_MAX_BYTES}>"
             );
@@ -256,6 +262,7 @@ impl Imap {
         let Some((sent, is_there)) = self.look_in_sent(message_id).await? else {
             return Ok(false);
         };
+
         if !is_there {
             let mail = with_crlf(mail);
             self.0
@@ -292,6 +299,7 @@ impl Imap {
         else {
             return Ok(None);
         };
+
         self.examine(&sent.name).await?;
         let found = self
             .search(&format!("HEADER Message-ID {}", quoted(message_id)))
@@ -310,12 +318,14 @@ impl Imap {
                 uids.extend(found.split(|byte| *byte == b' ').filter_map(number));
             }
         };
+
         self.0
             .ask(&format!("UID SEARCH {criteria}"), SEARCH_MAX_BYTES, note)
             .await?;
         if bytes > SEARCH_MAX_BYTES || self.0.has_skipped() {
             return Err(Error::Misbehaved);
         }
+
         uids.sort_unstable();
         uids.dedup();
         Ok(uids)

@@ -110,6 +110,7 @@ pub fn listed(address: &str) -> Option<Provider> {
     if MICROSOFT.contains(&brand) && (ending == "com" || country.len() == 2) {
         return Some(Provider::NeedsOauth);
     }
+
     let (_, imap, smtp, login) = TABLE
         .iter()
         .find(|(domains, ..)| domains.split(' ').any(|one| one == domain))?;
@@ -194,6 +195,7 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
     if entry.is_oauth_only() || needs_oauth(&imap) {
         return Some(Provider::NeedsOauth);
     }
+
     let user = if is_user(&entry.user) {
         &entry.user
     } else {
@@ -279,9 +281,11 @@ mod tests {
             said(listed("ana@free.fr")),
             "ana imaps://imap.free.fr:993 smtps://smtp.free.fr:465"
         );
+
         for address in ["a@hotmail.fr", "a@outlook.com", "a@live.co.uk"] {
             assert_eq!(listed(address), Some(Provider::NeedsOauth));
         }
+
         for address in [
             "a@gmail.com.example",
             "a@mail.com",
@@ -305,6 +309,7 @@ mod tests {
                  <username>%EMAILLOCALPART%</username><authentication>{login}</authentication></{tag}>"
             )
         };
+
         let read = |entries: &[String]| {
             said(from_autoconfig(
                 format!("<a>{}</a>", entries.concat()).as_bytes(),
@@ -317,6 +322,7 @@ mod tests {
             entry("imap", "a@b", "SSL", ""),
         ];
         assert_eq!(read(&unusable), "None");
+
         let usable = [
             entry("imap", "in.%EMAILDOMAIN%", "STARTTLS", "password-cleartext"),
             entry("smtp", "x.fr", "SSL", ""),

@@ -93,6 +93,7 @@ impl Smtp {
             .command(Data)
             .await
             .map_err(|error| refusal(&error))?;
+
         // After any other answer, the server would take the mail's lines for commands.
         if answer.has_code(354) {
             Ok(())
@@ -116,6 +117,7 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
             Error::Misbehaved
         });
     }
+
     match connection
         .auth(
             &MECHANISMS,
@@ -192,6 +194,7 @@ mod tests {
             }
             heard
         };
+
         let client = async {
             let connecting = AsyncSmtpConnection::connect_tokio1(
                 listener.local_addr()?,
@@ -229,6 +232,7 @@ mod tests {
             outcome(to, &["550 who?"]).await.0,
             Err(Error::Rejected("550 who?".into()))
         );
+
         for answers in [&["250 ok"][..], &["250 ok", "250 no data"]] {
             let (sent, heard) = outcome(to, answers).await;
             assert!(
@@ -236,6 +240,7 @@ mod tests {
                 "{sent:?}"
             );
         }
+
         let (sent, heard) = outcome("a@b.example>\r\nRCPT TO:<c@d.example", &[]).await;
         assert!(sent.is_err() && !heard.contains("RCPT"));
     }

@@ -163,6 +163,7 @@ mod tests {
             .unwrap()
             .with_no_client_auth();
         let chain = vec![CertificateDer::from_pem_slice(own.as_bytes()).unwrap()];
+
         let config = config
             .with_single_cert(
                 chain,

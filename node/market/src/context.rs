@@ -37,6 +37,7 @@ impl Context {
         )?;
         let store = self.store.clone();
         let claim = claim.clone();
+
         Ok(Box::pin(async move {
             let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
             if found == Found::Named

@@ -68,6 +68,7 @@ impl Gossip {
         };
         let socket =
             socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
+
         // libp2p would share a port that is taken. This also chooses one, if the port is 0.
         let listen = multiaddr_of(
             TcpListener::bind(socket)
@@ -93,6 +94,7 @@ impl Gossip {
             address: listen.to_string(),
             key: swarm.local_peer_id().to_string(),
         };
+
         Ok(Self {
             swarm,
             topics,
@@ -139,6 +141,7 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
                 running.insert(url, tasks.spawn(link.run()));
             }
         }
+
         if std::iter::from_fn(|| tasks.try_join_next())
             .any(|ended| ended.is_err_and(|why| why.is_panic()))
         {
@@ -160,6 +163,7 @@ async fn announce(
     for board in boards {
         tell(Command::Share(board, None)).await?;
     }
+
     loop {
         news.notified().await;
         let stored = context
@@ -170,11 +174,13 @@ async fn announce(
         if stored.len() == ROWS_A_PAGE {
             news.notify_one();
         }
+
         let published = stored.iter().filter(|(.., own)| own.is_some()).count() as u32;
         for (seq, board, own) in stored {
             after = seq;
             tell(Command::Share(board, own)).await?;
         }
+
         tell(Command::News).await?;
         sleep(NEWS_EVERY.max(2 * NOTICE_PACE * published)).await;
     }

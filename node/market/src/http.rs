@@ -152,6 +152,7 @@ impl Server {
                 sleep(ACCEPT_PAUSE).await;
                 continue;
             };
+
             let from = from.ip().to_canonical();
             if let Ok(seat) = self
                 .connections
@@ -174,6 +175,7 @@ impl Server {
         let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, opening).await else {
             return;
         };
+
         let began = Notify::new();
         let answer = service_fn(|request| {
             began.notify_one();
@@ -187,6 +189,7 @@ impl Server {
                 .max_buf_size(HEAD_MAX_BYTES)
                 .serve_connection(TokioIo::new(stream), answer)
         );
+
         // hyper has no deadline for writing, so a client that stops reading is ended here.
         let stalled = async { while timeout(REQUEST_DEADLINE, began.notified()).await.is_ok() {} };
         tokio::select! {
@@ -201,6 +204,7 @@ impl Server {
             (&Method::GET | &Method::HEAD, "/ready") => return probed(self.is_ready()),
             _ => {}
         }
+
         let is_proxied = self.context.config.certificate.is_none();
         let from = Address::from(if is_proxied {
             proxy::caller(from, request.headers())
@@ -215,6 +219,7 @@ impl Server {
             Ok(_) => self.counters.served(),
             Err(refusal) => self.counters.refused(refusal),
         }
+
         let (status, held) = answered.map(|held| (200, held)).unwrap_or_else(|refusal| {
             let (status, error) = refusal.problem();
             (
@@ -227,6 +232,7 @@ impl Server {
         });
         let mut response = Response::new(Body::from(Bytes::from_owner(held)));
         *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
+
         // No route uses cookies, so every site's scripts may call all of them.
         for (name, value) in [
             (header::CONTENT_TYPE, "application/json"),
@@ -265,6 +271,7 @@ impl Server {
         if body.size_hint().lower() > most_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
+
         let mut held = Held::default();
         let mut chunks = Body::new(body).into_data_stream();
         let whole = async {
@@ -274,6 +281,7 @@ impl Server {
                 if size > most_bytes {
                     return Err(Refusal::TooLarge);
                 }
+
                 if size > SMALL_BODY_BYTES.max(held.bytes.capacity()) {
                     let capacity = (2 * size).min(most_bytes);
                     held.shares
@@ -284,6 +292,7 @@ impl Server {
             }
             Ok(held)
         };
+
         timeout(CLIENT_DEADLINE, whole)
             .await
             .map_err(|_| Refusal::Malformed("The body came too slowly."))?
@@ -300,6 +309,7 @@ fn probed(is_well: bool) -> Response<Body> {
     if !is_well {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }
+
     response
         .headers_mut()
         .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));

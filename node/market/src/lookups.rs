@@ -52,6 +52,7 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         if let Some((_, lookup)) = tables.recent.get(&key).filter(|(at, _)| is_recent(at)) {
             return Ok(lookup.clone());
         }
+
         let running = tables.running.take(None, 1)?;
         // A refused fetch counts for neither, and invented hosts below a domain do not use up the
         // domain's own.

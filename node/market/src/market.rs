@@ -59,6 +59,7 @@ impl Market {
         if ledger.url != config.url {
             return Err(MarketError::OtherUrl(ledger.url));
         }
+
         ledger.size_max_bytes = config.size_max_bytes;
         ledger.scale(config.scale);
         // A transaction measures the size, which the metrics show before the first post too.
@@ -84,6 +85,7 @@ impl Market {
         if let Some(gossip) = gossip {
             gossip.spawn(&context, &mut tasks);
         }
+
         let server = Arc::new(Server::new(
             Arc::clone(&context),
             about,
@@ -93,6 +95,7 @@ impl Market {
         if let Some(listener) = metrics_listener {
             tasks.spawn(metrics::serve(Arc::clone(&server), listener));
         }
+
         tasks.spawn(server.serve(listener));
         tasks.spawn(every(
             context.config.round_s(),
@@ -175,6 +178,7 @@ fn connections() -> Limit {
             "the limit of open files is low, so the market takes fewer connections"
         );
     }
+
     Limit {
         most: files.min(wanted).saturating_sub(OTHER_FILES).max(1),
         ..CONNECTIONS
@@ -195,6 +199,7 @@ fn about(config: &Config, gossip: Option<&Gossip>) -> About {
         .map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most))
         .collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
+
     About {
         format: 1,
         url: config.url.to_string(),
@@ -242,6 +247,7 @@ async fn check_sellers_again(context: Arc<Context>) {
             .change(move |ledger| ledger.note_proof(&claim, found))
             .await
     };
+
     let due = context
         .store
         .change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE))

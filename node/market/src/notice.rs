@@ -166,6 +166,7 @@ impl Entry {
             }
             _ => return Err(Refusal::Malformed("This message is not for this board.")),
         };
+
         let hash = sha256(&[
             b"allod/offer-slot/1",
             seller.domain.as_bytes(),
@@ -177,6 +178,7 @@ impl Entry {
             .saturating_mul(2)
             .saturating_add(ends);
         let slot = std::array::from_fn(|index| hash[index]);
+
         Ok(Self {
             board,
             slot,

@@ -122,6 +122,7 @@ impl Quota {
             self.present = period;
             self.used = HashMap::new();
         }
+
         let mut key = self.used.hasher().hash_one(key);
         // A full table forgets nobody and shuts nobody out: newcomers share counts.
         if self.used.len() >= KEYS_MAX && !self.used.contains_key(&key) {
@@ -245,6 +246,7 @@ impl Pool {
         {
             return Err(Refusal::Limit(self.limit.name));
         }
+
         if let Some(network) = by.and_then(Address::network) {
             let shared = taken.by_network.get(&network).copied().unwrap_or_default() + amount;
             if shared > self.limit.most / NETWORK_SHARES {
@@ -252,6 +254,7 @@ impl Pool {
             }
             taken.by_network.insert(network, shared);
         }
+
         taken.total += amount;
         taken.by_address.insert(by, own);
         Ok(Share {

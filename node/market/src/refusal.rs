@@ -71,6 +71,7 @@ impl Refusal {
                 "The market failed. Try again later.",
             ),
         };
+
         let limit = if let Self::Limit(name) = *self {
             Some(name.to_owned())
         } else {

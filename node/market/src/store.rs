@@ -166,6 +166,7 @@ fn commit(
     let (kept, replies): (Vec<_>, Vec<_>) =
         changes.into_iter().map(|change| change(ledger)).unzip();
     let is_full = kept.contains(&Err(Refusal::FULL));
+
     // SQLite gives up the whole transaction if the disk fills in the middle of it.
     let committed = begun
         .and_then(|()| ledger.commit())
@@ -185,6 +186,7 @@ fn commit(
             _ => {}
         }
     }
+
     let has_fault = kept
         .iter()
         .any(|outcome| matches!(outcome, Err(Refusal::Fault(_))));

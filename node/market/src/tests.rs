@@ -113,6 +113,7 @@ impl World {
         change(&mut config);
         let world = Arc::clone(self);
         let address = config.listen;
+
         let mut stall = Stall {
             world,
             config,
@@ -193,6 +194,7 @@ impl Stall {
             error.get("limit").is_some(),
             answer.starts_with("HTTP/1.1 429")
         );
+
         Err(error
             .get("limit")
             .unwrap_or(&error["code"])

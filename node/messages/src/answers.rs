@@ -109,6 +109,7 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
                 amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
                 amount => ("answers-monthly", amount),
             };
+
             let currency = if currency == NO_CURRENCY {
                 ""
             } else {

@@ -65,6 +65,7 @@ impl<'w> Worded<'w> {
         let is_paid = self.state == BillState::Paid
             && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
         let is_credit = self.category == DOCUMENT_CATEGORIES[1] || self.state == BillState::Credit;
+
         // The payment that fits is offered first.
         let is_mild = self
             .warnings
@@ -97,6 +98,7 @@ impl<'w> Worded<'w> {
             "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
+
         Some(if self.is_guessed(name) {
             self.locale.text(msg!("documents-guessed", value = shown))
         } else {
@@ -326,6 +328,7 @@ impl<'w> Worded<'w> {
             .map(|it| self.paper(it))
             .unwrap_or_default();
         let discount = self.discount.as_ref();
+
         msg!(
             id,
             sort = self
@@ -447,12 +450,14 @@ mod tests {
             ] {
                 assert_eq!(amount(typed, lang).as_deref(), Some("1120.45"), "{typed}");
             }
+
             for written in ["-1120.45", "0.125"] {
                 assert_eq!(
                     amount(&Locale::new(lang).amount(written), lang).as_deref(),
                     Some(written)
                 );
             }
+
             for typed in ["much", "3€50", "12k", "1,2,3", "€"] {
                 assert_eq!(amount(typed, lang), None, "{typed}");
             }

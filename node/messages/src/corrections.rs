@@ -30,6 +30,7 @@ pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
         ),
         _ => value.to_owned(),
     };
+
     msg!(
         format!("corrections-did-{}", correction.what),
         name,

@@ -51,6 +51,7 @@ pub fn deed(locale: &Locale, did: &DeedJson) -> Markup {
     if did.deed == CustomerDeed::Changed && did.selectors.iter().all(is_place) {
         return locale.say("customers-did-moved");
     }
+
     let lower = |label: &String| bdi(&things::in_sentence(label));
     let things = locale.some_of(&Vec::from_iter(
         labels(locale, &did.selectors).iter().map(lower),

@@ -26,6 +26,7 @@ pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
     else {
         return text;
     };
+
     let word = before
         .rsplit(|letter: char| !letter.is_alphabetic())
         .next()
@@ -67,6 +68,7 @@ fn begins_with_vowel(text: &str) -> bool {
             .iter()
             .any(|beginning| word.starts_with(beginning))
     };
+
     // A path or an id stands apart, so that it can be copied.
     let is_code =
         word.contains('/') || word.get(1..2) == Some("-") && word.contains(char::is_numeric);
@@ -98,6 +100,7 @@ mod tests {
         ] {
             assert_eq!(apply(&format!("{}{argument}", mark(text.into()))), expected);
         }
+
         let said = Messages::of(Lang::French).text(msg!("receipt-domain", domain = "e\u{1}df.fr"));
         assert!(said.contains("au nom d’edf.fr"), "{said}");
     }

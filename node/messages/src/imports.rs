@@ -128,6 +128,7 @@ pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
                 )
             }
         };
+
         let about = if is_readings(&map) && topic.words().is_empty() {
             "table-ask-reading"
         } else {
@@ -140,6 +141,7 @@ pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
             chosen,
         })
     };
+
     Topic::iter()
         .filter_map(question)
         .filter(|question| !question.options.is_empty())
@@ -178,6 +180,7 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
         (Topic::Currency, holds) => holds == Some(Holds::Currencies),
         (_, holds) => holds == Some(Holds::Text),
     };
+
     let label = |index: usize, column: &ColumnSample| {
         let example = column.cells.iter().min_by_key(|cell| {
             (
@@ -194,6 +197,7 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
         });
         column_name(index, column, lang) + &example.unwrap_or_default()
     };
+
     let all = table
         .columns
         .iter()
@@ -207,12 +211,14 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
     if !is_asked || options.len() < if topic == Topic::Currency { 2 } else { 1 } {
         return None;
     }
+
     if !matches!(topic, Topic::Date | Topic::Amount) {
         options.insert(
             0,
             (NONE.to_owned(), Messages::of(lang).text("table-no-column")),
         );
     }
+
     Some((
         options,
         vec![chosen.map_or(0, |index| index + 1).to_string()],
@@ -281,6 +287,7 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     } else if index == column_of(table, map, topic) || !is_payments(map) {
         return;
     }
+
     match topic {
         Topic::Date => map.days = None,
         Topic::Amount | Topic::Credit | Topic::Direction => {
@@ -293,6 +300,7 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
         }
         _ => {}
     }
+
     match topic {
         Topic::Amount | Topic::Credit => {
             let (out, into) = if topic == Topic::Amount {
@@ -310,6 +318,7 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
             if into.is_some() {
                 map.set_column("direction", None);
             }
+
             map.set_column("amount", single);
             map.set_column("debit", debit);
             map.set_column("credit", into.or(Some(Column::NONE)));
@@ -376,6 +385,7 @@ pub fn readings(table: &Understood, lang: Lang) -> Vec<String> {
         let to = day(&sum.to);
         let guesses = u64::from(sum.assumed);
         let days = if from == to { 1_u64 } else { 2 };
+
         messages.text(msg!(
             "table-readings",
             what,

@@ -100,6 +100,7 @@ pub fn reply(
     if let Some(answered) = thread.last().cloned() {
         mail = mail.in_reply_to(answered).references(thread);
     }
+
     for (name, bytes) in files {
         let media = match name.rsplit('.').next() {
             Some("pdf") => "application/pdf",
@@ -134,6 +135,7 @@ fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Ve
     if !letter.email.is_empty() {
         mail = mail.to(plain(&letter.email).replace([' ', ',', ';', '<', '>'], ""));
     }
+
     if !enclosed.is_empty() {
         let name = if letter.lang == Lang::French.as_str() {
             "copies.pdf"
@@ -142,6 +144,7 @@ fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Ve
         };
         mail = mail.attachment("application/pdf", name, pdf::write(enclosed));
     }
+
     mail.write_to_vec()
         .expect("writing to memory does not fail")
 }
@@ -226,11 +229,13 @@ mod tests {
             ..Letter::default()
         };
         assert_eq!(missing(&letter), "中");
+
         let backwards = Letter {
             body: vec!["\u{5d0}\u{628}".to_owned()],
             ..Letter::default()
         };
         assert_eq!(missing(&backwards), "\u{5d0}\u{628}");
+
         let mut file = tempfile::NamedTempFile::new().unwrap();
         file.write_all(&super::file(&letter, "pdf", &[])).unwrap();
         let read = std::process::Command::new("pdftotext")
@@ -263,6 +268,7 @@ mod tests {
         let mail = allod_formats::mime::parse(&draft).unwrap();
         assert_eq!(mail.header("Bcc"), None);
         assert!(mail.subject().unwrap().starts_with("Doğan"));
+
         let link = mailto(&Letter {
             email: "a&bcc=spy@shop.example".to_owned(),
             ..letter

@@ -136,6 +136,7 @@ impl Messages {
             .expect("the catalogue is built in, and a test reads all of it");
         let mut bundle =
             FluentBundle::new_concurrent(vec![lang.as_str().parse().expect("a language tag")]);
+
         // Isolation marks would show as boxes in some terminals. `plain` already keeps facts from
         // reversing the text.
         bundle.set_use_isolating(false);
@@ -148,6 +149,7 @@ impl Messages {
                 bundle.set_transform(Some(|text| elision::mark(french_spaces(text))));
             }
         }
+
         bundle
             .add_function("SHELL", |facts, _| match facts {
                 [FluentValue::String(text)] => for_shell(text).into(),
@@ -164,6 +166,7 @@ impl Messages {
                 _ => FluentValue::Error,
             })
             .expect("each function has a name of its own");
+
         bundle
             .add_resource(resource)
             .expect("no message stands twice, and a test reads all of them");
@@ -244,6 +247,7 @@ impl Messages {
             };
             arguments.set(name.clone(), value);
         }
+
         Some(elision::apply(&self.bundle.format_pattern(
             pattern,
             Some(&arguments),
@@ -270,6 +274,7 @@ impl Messages {
             _ => None,
         };
         let is_typed = attribute == Some("try") && !COMMANDS.contains(&name);
+
         translated.unwrap_or_else(|| {
             if is_typed {
                 for_shell(&plain(text))
@@ -300,6 +305,7 @@ fn system_reason(text: &str) -> Option<&'static str> {
     if text.contains("connection closed before message completed") {
         return Some("system-hung-up");
     }
+
     let number = text
         .rsplit_once("(os error ")
         .and_then(|(_, rest)| rest.strip_suffix(')')?.parse().ok());
@@ -379,9 +385,11 @@ pub fn french_spaces(text: &str) -> Cow<'_, str> {
         ("« ", "«\u{a0}"),
         (" »", "\u{a0}»"),
     ];
+
     if !PAIRS.iter().any(|(from, _)| text.contains(from)) {
         return Cow::Borrowed(text);
     }
+
     Cow::Owned(
         PAIRS
             .iter()

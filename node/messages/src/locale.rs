@@ -114,6 +114,7 @@ impl Locale {
                 _ => continue,
             };
         }
+
         let of_person = || self.variant(self.of_person && is_html, &id, "person");
         let id = self
             .variant(self.for_company, &id, "shop")
@@ -164,6 +165,7 @@ impl Locale {
         if parts.len() <= NAMED + 1 {
             return self.list(parts);
         }
+
         self.list(
             &[
                 &parts[..NAMED],
@@ -200,6 +202,7 @@ impl Locale {
         } else {
             ""
         };
+
         // Decimal's own padding has room for 32 characters only, and a record may hold a longer
         // number.
         let digits = amount.abs().normalize().to_string();
@@ -287,6 +290,7 @@ impl Locale {
         let Some(local) = self.local(time) else {
             return String::new();
         };
+
         let days = self.now.date().duration_since(local.date()).as_hours() / 24;
         let words = self.messages();
         match days {
@@ -424,6 +428,7 @@ mod tests {
             "1\u{202f}234\u{202f}567,5"
         );
         assert_eq!(locale(Lang::French).amount("120"), "120");
+
         let money =
             |lang, amount: &str, currency| locale(lang).money(amount.parse().unwrap(), currency);
         assert_eq!(money(Lang::English, "-29", "EUR"), "\u{2212}€29.00");

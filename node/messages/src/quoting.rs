@@ -17,6 +17,7 @@ pub fn quotable(text: &str) -> String {
         '\u{115f}' | '\u{1160}' | '\u{2800}' | '\u{3164}' | '\u{ffa0}' => ' ',
         other => other,
     });
+
     // Two apostrophes look like a quotation mark.
     let text: String = characters
         .dedup_by(|one, other| is_apostrophe(*one) && is_apostrophe(*other))

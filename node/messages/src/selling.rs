@@ -64,6 +64,7 @@ pub fn price(lang: Lang, file: &Value) -> String {
         (Some(from), Some(to)) => said("offers-price-hours", &rate["kwh"], facts!(from, to)),
         _ => said("offers-price-meter", &rate["kwh"], Facts::none()),
     };
+
     let parts = Vec::from_iter(
         simple.chain(
             price["rates"]
@@ -73,6 +74,7 @@ pub fn price(lang: Lang, file: &Value) -> String {
                 .filter_map(rate),
         ),
     );
+
     if parts.is_empty() {
         Messages::of(lang).text("offers-price-free")
     } else {
@@ -103,6 +105,7 @@ pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
             "offers-closed-at-markets"
         })];
     }
+
     let what = if offer.ended.is_some() {
         "withdrawal"
     } else {
@@ -123,6 +126,7 @@ pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     if is_live {
         said.extend(offer.markets.iter().map(market));
     }
+
     match (&offer.peer, offer.followers) {
         (Some(peer), _) if is_live => {
             said.push(messages.text(msg!(

@@ -46,6 +46,7 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
         receipt["dpv:hasDataController"]["dpv:hasName"].as_text(),
     ));
     lines.extend(line("receipt-what", &data(process)));
+
     for one in list(&process["dpv:hasRecipient"]).iter().skip(1) {
         let [name, site] = ["dpv:hasName", "domain"].map(|key| one[key].as_text());
         lines.extend(line(
@@ -53,6 +54,7 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
             &format!("{name} ({site}), {}", data(one)),
         ));
     }
+
     lines.push(messages.text(msg!("receipt-purpose", purpose)));
     lines.extend(line(
         "receipt-mode",
@@ -78,12 +80,14 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
             .join("\n    ");
         lines.push(format!("{number:>2}. {all}"));
     }
+
     for note in list(&receipt["dct:description"])
         .iter()
         .filter(|note| note["@language"] == lang.as_str())
     {
         lines.extend([String::new(), plain(note["@value"].as_text())]);
     }
+
     lines.push(String::new());
     for (id, key) in [
         ("receipt-hash", "hash"),
@@ -92,6 +96,7 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
     ] {
         lines.extend(line(id, agreement[key].as_text()));
     }
+
     for one in list(&receipt["signatures"]) {
         let [by, about] = ["by", "about"]
             .map(|key| messages.text(format!("receipt-{key}-{}", one[key].as_text())));

@@ -20,6 +20,7 @@ pub(super) fn facts_used(lang: Lang) -> BTreeMap<String, BTreeSet<String>> {
         } else if line.trim_start().starts_with(".try =") {
             id = format!("{}.try", id.trim_end_matches(".try"));
         }
+
         if !id.is_empty() {
             let facts = line.split('$').skip(1).map(|rest| {
                 let end = rest.find([' ', '}', ')']).unwrap();
@@ -99,6 +100,7 @@ fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has()
                 "{lang:?} {id} uses {unknown:?}, and there are {facts:?}"
             );
         }
+
         let each_says_its_own =
             |id: &str, fact: &'static str, words: &mut dyn Iterator<Item = &'static str>| {
                 let mut said: Vec<_> = words
@@ -108,6 +110,7 @@ fn each_reason_of_an_import_stands_in_both_languages_made_of_facts_that_it_has()
                 let all = said.iter().cloned().collect::<BTreeSet<_>>();
                 assert_eq!(all.len(), said.len(), "{lang:?} {id}: {said:#?}");
             };
+
         each_says_its_own(
             "import-looks-like",
             "looks_like",
@@ -142,6 +145,7 @@ fn both_catalogues_say_the_same_things_with_the_same_facts() {
         Vec::<String>::new(),
         "only in French"
     );
+
     for (key, facts) in &english {
         // What to try may leave out a fact where a language needs it to say what happened.
         assert_eq!(facts, &french[key], "{key}");
@@ -155,6 +159,7 @@ fn a_name_in_a_suggested_command_is_quoted_once() {
         advice.contains(&format!(" {} ", for_shell("l'été@post.example"))),
         "{advice}"
     );
+
     for lang in [Lang::English, Lang::French] {
         assert_eq!(
             source(lang)
@@ -178,6 +183,7 @@ fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
     let unknown = PhraseError::UnknownWord { position: 7 };
     assert!(said(Lang::English, unknown).starts_with("Word 7 isn’t in Allod’s list"));
     assert!(said(Lang::French, unknown).starts_with("Le mot 7 est inconnu"));
+
     let few = PhraseError::WordCount { found: 23 };
     assert_eq!(
         said(Lang::French, few),
@@ -242,6 +248,7 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
             .is_some_and(|it| it == "computer" || it == "server")
     };
     let mut named = ids_named(&["page", "phone"], is_of_computers);
+
     // The shared frame recognises this refusal, which only a company's shards give.
     named.remove("node-gateway-shard-away");
     for source in Lang::iter().map(phones_source) {
@@ -281,6 +288,7 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
             .next()
             .is_some_and(|id| id.starts_with(&stem))
     };
+
     let is_id = |word: &&str| {
         word.bytes()
             .all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
@@ -291,6 +299,7 @@ fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<Str
             && !OF_OTHERS.contains(word)
     };
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
+
     text.split('"')
         .skip(1)
         .step_by(2)
@@ -408,6 +417,7 @@ fn a_purpose_among_the_facts_is_said_in_words() {
         french.text(msg!("log-asked", ..facts("OfLater"))),
         "a demandé contact/me/city, pour OfLater"
     );
+
     let (_, attempt) = french.two_lines(msg!("other-purpose", ..facts("DeliveryOfGoods")));
     assert!(
         attempt.ends_with("--purpose DeliveryOfGoods"),
@@ -478,6 +488,7 @@ fn thousands_stand_apart_in_the_way_of_the_language() {
         Messages::of(Lang::French).text(msg!("set-done", ..facts)),
         "1\u{202f}234\u{202f}567 informations enregistrées."
     );
+
     let process = facts!(process = 21_810_u64);
     assert!(
         Messages::of(Lang::English)
@@ -524,6 +535,7 @@ fn what_the_system_refuses_is_said_in_the_readers_language() {
         "x couldn’t be read or written: you don’t have permission to open it."
     );
     assert!(said(Lang::French, denied()).ends_with(": vous n’avez pas le droit de l’ouvrir."));
+
     let folder = io::Error::from(io::ErrorKind::IsADirectory).to_string();
     assert!(said(Lang::French, folder).ends_with(": c’est un dossier."));
     assert!(
@@ -558,11 +570,13 @@ fn names_in_what_to_try_are_quoted_for_a_shell() {
         attempt,
         "allod ask 'Jeanne d'\\''Arc' 'transaction/*/amount' --purpose PURPOSE"
     );
+
     let next = Messages::of(Lang::English).text(msg!("pairing-next", peer = "a; reboot"));
     assert!(
         next.contains("allod lend 'a; reboot' contact/me/city --purpose delivery"),
         "{next}"
     );
+
     let more = |is_told: u64| {
         let facts = facts!(count = 3_u64, file = "a;b.csv", is_told);
         Messages::of(Lang::English).text(msg!("import-more-skipped", kind = "event", ..facts))

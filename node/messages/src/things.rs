@@ -128,6 +128,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(worded) = locale.find(&format!("page-label-{kind}-{field}")) {
         return worded;
     }
+
     // A copy keeps the names of its original, which is mostly a payment or the person's own
     // details.
     if kind == LENT_COPY {
@@ -142,6 +143,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
             field,
         );
     }
+
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number))
             if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() =>
@@ -150,6 +152,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         }
         _ => (field, ""),
     };
+
     let known = |name: &str| {
         // A company's own kinds, such as `invoice`, mostly use the English names of a payment's
         // fields.
@@ -165,6 +168,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
             .field(&FieldName::parse(name).ok()?)?;
         Some(locale.lang().pick(&field.en, &field.fr).clone())
     };
+
     match known(base) {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
@@ -298,6 +302,7 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
     if let Some(answer) = ComputedAnswer::parse(selector) {
         return answers::unproven_label(locale.lang(), answer);
     }
+
     match selector.parse().ok().as_ref().and_then(Summary::at) {
         Some(Summary::Regular) => return locale.text("agent-label-regular"),
         Some(Summary::Months) => return locale.text("agent-label-months"),
@@ -307,6 +312,7 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
         }
         None => {}
     }
+
     let (kind, id, field) = parts(selector);
     let label = if field == "id" {
         locale.text("page-thing-exists")
@@ -389,6 +395,7 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
     if let Some(worded) = value.as_str().and_then(|text| worded(locale, path, text)) {
         return worded;
     }
+
     match (Type::parse(of_type), value) {
         // A table's own column holds its dates as texts.
         (Some(Type::Date | Type::Text), Value::String(written))
@@ -499,6 +506,7 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
         } else {
             ADDRESS.iter().position(|part| *part == name)
         };
+
         // The fields of a check or a message mean nothing apart.
         let is_whole = id == "*" && matches!(kind, "check" | "thread_message");
         let own = if is_whole { kind } else { selector };
@@ -508,6 +516,7 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
             lines.extend(line.map(|line| (line, value)));
             continue;
         }
+
         let lines = line.map(|line| (line, value.clone())).into_iter().collect();
         let label = if is_whole {
             kind_label(locale, kind)
@@ -521,6 +530,7 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
         };
         things.push((group, thing, lines));
     }
+
     things
         .into_iter()
         .map(|(group, thing, lines)| {
@@ -594,6 +604,7 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
         written.push_str(line);
         last = Some(*place);
     }
+
     let (kind, id, _) = parts(group);
     let mut label = locale.text("page-thing-address");
     if format!("{kind}/{id}") != ME && kind != "address" {
@@ -603,6 +614,7 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
             record = as_name(locale, kind, id)
         ));
     }
+
     Thing {
         label,
         value: written,

@@ -74,6 +74,7 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
     if !is_digits(year) || year.len() != 4 {
         return None;
     }
+
     let small = |part: &str| {
         if part.len() > 2 || !is_digits(part) {
             return None;
@@ -88,6 +89,7 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
         )
     };
     let day_of = |part: &str| small(part).or_else(|| ordinal(part));
+
     let (day, month) = match (day_of(first), small(second)) {
         (Some(day), Some(month)) => {
             (is_day_first || day > 12 || day == month).then_some((day, month))?

@@ -31,6 +31,7 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
     ]
     .map(code_of)
     .concat();
+
     // The command line has one screen, so it calls these as plain functions.
     let on_screen = |code: String, name: &str| code.replace(&format!("{name}(\""), "screen.say(\"");
     let functions = [
@@ -41,6 +42,7 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
         "notice",
         "remark",
     ];
+
     let code = code
         + &functions
             .into_iter()
@@ -53,22 +55,26 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
         "only {} messages were found in the page's parts",
         in_parts.len()
     );
+
     let uses = [uses(&code), in_parts].concat();
     assert!(
         uses.len() > 2_000,
         "only {} messages were found",
         uses.len()
     );
+
     for lang in Lang::iter() {
         let needed = facts_used(lang);
         for (id, given) in &uses {
             if !needed.contains_key(*id) {
                 faults.push(format!("{lang:?} lacks {id}"));
             }
+
             // The arguments in `..others` are not known here.
             if given.iter().any(|name| name.starts_with("..")) {
                 continue;
             }
+
             for key in ["", ".try", "-shop", "-person"].map(|ending| format!("{id}{ending}")) {
                 let missing = needed
                     .get(&key)
@@ -93,6 +99,7 @@ fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
         .filter_map(|(at, _)| code[at + 1..].split('"').next());
     let ids = Vec::from_iter(literals.filter(|id| !id.contains('{')));
     assert!(ids.len() > 500, "only {} ids were found", ids.len());
+
     for lang in Lang::iter() {
         let known = facts_used(lang);
         let missing = Vec::from_iter(ids.iter().filter(|id| !known.contains_key(**id)));
@@ -139,12 +146,14 @@ fn product_code(path: &Path) -> String {
     if skipped.iter().any(|name| path.ends_with(name)) {
         return String::new();
     }
+
     if path.is_dir() {
         return fs::read_dir(path)
             .unwrap()
             .map(|entry| product_code(&entry.unwrap().path()))
             .collect();
     }
+
     let is_rust = path.extension().is_some_and(|extension| extension == "rs");
     let text = if is_rust {
         fs::read_to_string(path).unwrap()
@@ -187,6 +196,7 @@ fn uses(code: &str) -> Vec<Use<'_>> {
                 .skip(1)
                 .filter_map(|argument| argument.split('=').next()),
         );
+
         // With a second argument, `text` adds a fact to one of the doctor's checks.
         let is_fact = !names.is_empty() && opening.ends_with(".text(");
         // Records and letters read their own fields with `text`.
@@ -218,6 +228,7 @@ fn uses_in_parts(code: &str) -> Vec<Use<'_>> {
             }
         }
     }
+
     let mut found = Vec::new();
     for (at, _) in code.match_indices('(') {
         let before = code[..at].trim_end_matches(is_of_word);

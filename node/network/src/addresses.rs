@@ -176,11 +176,13 @@ mod tests {
             addresses.admit(other, now),
             "another is not slowed down by it"
         );
+
         addresses.refund(busy);
         assert!(
             addresses.admit(busy, now),
             "a peer's connection does not count"
         );
+
         let later = now + Duration::from_secs(1);
         let admitted = (0..limits::ADDRESS_CONNECTIONS_BURST)
             .filter(|_| addresses.admit(busy, later))
@@ -195,12 +197,14 @@ mod tests {
         let bad = numbered(1);
         let good = numbered(2);
         assert!(addresses.admit(bad, now));
+
         addresses.fine(bad, now);
         assert!(!addresses.admit(bad, now) && addresses.admit(good, now));
         // Fines don't add up, so it waits only as long as for one.
         for _ in 0..100 {
             addresses.fine(bad, now);
         }
+
         let wait = Duration::from_secs(
             (limits::ADDRESS_FINE / limits::ADDRESS_CONNECTIONS_PER_SECOND).into(),
         );
@@ -215,6 +219,7 @@ mod tests {
         for number in 0..limits::NEWCOMERS_BURST as usize {
             assert!(addresses.admit(numbered(number), now));
         }
+
         let next = numbered(100_000);
         assert!(!addresses.admit(next, now));
         let later = now + Duration::from_secs(1);
@@ -240,6 +245,7 @@ mod tests {
             addresses.known.contains_key(&numbered(0)),
             "nobody washes off a fine with addresses"
         );
+
         let much_later = now + Duration::from_secs(3_600);
         assert!(addresses.admit(numbered(1_000_000), much_later));
         assert_eq!(addresses.known.len(), 1, "all others are as new");

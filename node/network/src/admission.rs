@@ -215,6 +215,7 @@ impl Admission {
         if !self.peers.contains_key(peer) && self.connections() >= self.seats.all {
             self.evict_spare();
         }
+
         let known = self.peers.get(peer);
         let free =
             |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
@@ -227,6 +228,7 @@ impl Admission {
         if known.is_some_and(|peer| peer.protected) {
             return Ok(());
         }
+
         let of = |role| self.strangers(|one| one.role == role);
         let theirs = of(Endpoint::Listener);
         let ours = of(Endpoint::Dialer);
@@ -317,6 +319,7 @@ impl NetworkBehaviour for Admission {
                         drawn,
                     },
                 );
+
                 if peer.protected {
                     peer.refund(&self.rates);
                 }

@@ -66,6 +66,7 @@ pub(super) fn swarm(
     let rates = seats.rates(Instant::now());
     let tcp_rates = rates.clone();
     let quic_rates = rates.clone();
+
     // A host that never answers fails before a handshake that stalls, so that the two can be told
     // apart. Nothing is lost by that, since TCP's last try within the ten seconds leaves after
     // seven.

@@ -150,6 +150,7 @@ impl FrameCodec {
             _ => (&self.strangers, None),
         };
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
+
         // The permit is held until this future ends or is cancelled.
         let waits = match standing {
             Some(standing) if !is_proven => Some(standing.waiting.try_acquire()),
@@ -162,6 +163,7 @@ impl FrameCodec {
                 _long: None,
             }));
         }
+
         let long = match long {
             Some(long) => Some(
                 Arc::clone(long)
@@ -171,6 +173,7 @@ impl FrameCodec {
             ),
             None => None,
         };
+
         let bytes = Arc::clone(budget)
             .acquire_many_owned(permits)
             .await
@@ -186,6 +189,7 @@ impl FrameCodec {
         if io.read(&mut head[..1]).await? == 0 {
             return Ok(Frame::Refused);
         }
+
         io.read_exact(&mut head[1..]).await?;
         let announced_bytes = u32::from_be_bytes(head);
         if announced_bytes as usize > self.bounds.frame_max_bytes {
@@ -194,6 +198,7 @@ impl FrameCodec {
         let Some(room) = self.room(announced_bytes as usize).await? else {
             return Ok(Frame::Refused);
         };
+
         let mut bytes = vec![0; announced_bytes as usize];
         io.read_exact(&mut bytes).await?;
         Ok(Frame::Whole(Received {
@@ -303,6 +308,7 @@ mod tests {
         codec.standing.as_ref().unwrap().set_proven();
         let at_cap = read(&codec, &announced(100, 100)).await;
         assert!(matches!(at_cap, Ok(Frame::Whole(Received { bytes, .. })) if bytes == [7; 100]));
+
         // No body follows the length, so reading one would fail.
         assert!(matches!(
             read(&codec, &announced(101, 0)).await,
@@ -342,6 +348,7 @@ mod tests {
             .await
             .unwrap();
         assert_eq!(out, announced(100, 100));
+
         let mut none = Vec::new();
         let error = codec
             .write(&mut none, Frame::Whole(vec![7; 101].into()))
@@ -363,6 +370,7 @@ mod tests {
         let held = read(&a, &announced(50, 50)).await.unwrap();
         let own = read(&a, &announced(10, 10)).await.unwrap();
         let tomorrow = std::time::Duration::from_millis(20);
+
         let waits = |codec: &FrameCodec, size: u32| {
             let codec = codec.clone();
             let bytes = announced(size, size as usize);
@@ -393,17 +401,20 @@ mod tests {
             waiting.push(one);
         }
         assert!(matches!(read(&codec, &frame).await, Ok(Frame::Refused)));
+
         waiting.pop();
         let mut next = Box::pin(read(&codec, &frame));
         assert!(
             futures::poll!(&mut next).is_pending(),
             "whoever gives up makes room for the next that waits"
         );
+
         drop(held);
         assert!(
             matches!(next.await, Ok(Frame::Whole { .. })),
             "and what waited is read in the end"
         );
+
         standing.set_proven();
         let held = read(&codec, &announced(100, 100)).await.unwrap();
         let more = read(&codec, &announced(100, 100)).await.unwrap();
@@ -447,6 +458,7 @@ mod tests {
                     .unwrap(),
             );
         }
+
         standings[2].set_proven();
         let third = codec(&root, &standings[2]);
         let soon = std::time::Duration::from_millis(20);
@@ -461,6 +473,7 @@ mod tests {
                 .is_ok(),
             "a short frame has room"
         );
+
         held.pop();
         assert!(
             tokio::time::timeout(soon, read(&third, &announced(100, 100)))

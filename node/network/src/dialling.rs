@@ -62,6 +62,7 @@ impl Attempt {
             .take(limits::DIAL_ADDRESSES)
             .map(|name| (name, None))
             .collect();
+
         // A name that comes first gets a head start. Otherwise a stranger at an old address would
         // always answer before it.
         let is_led_by_name = given.first().and_then(name).is_some();
@@ -92,6 +93,7 @@ impl Attempt {
             let Some((name, read)) = named(address) else {
                 return vec![address.clone()];
             };
+
             let at = |ip: &IpAddr| {
                 let host = match *ip {
                     IpAddr::V4(ip) => Host::Ip4(ip),
@@ -102,6 +104,7 @@ impl Attempt {
                     ..read.clone()
                 })
             };
+
             let families = self
                 .names
                 .get(&name)
@@ -113,6 +116,7 @@ impl Attempt {
                 .map(at)
                 .collect()
         };
+
         let up_to = |most| {
             self.given
                 .iter()
@@ -202,6 +206,7 @@ impl Dialling {
         if addresses.is_empty() {
             return Err(DialFailure::NoAddress);
         }
+
         let attempt = Attempt::new(addresses, we_are_local, now);
         if attempt.is_over() {
             return Err(DialFailure::BadAddress);
@@ -209,6 +214,7 @@ impl Dialling {
         if self.attempts.len() >= limits::PENDING_OUT || self.attempts.contains_key(&outbound_id) {
             return Err(DialFailure::Busy);
         }
+
         self.attempts.insert(outbound_id, attempt);
         Ok(())
     }
@@ -270,6 +276,7 @@ impl Dialling {
         {
             attempt.names.retain(|_, found| found.is_some());
         }
+
         let why = |attempt: &Attempt| {
             let was_forbidden = attempt.tried.is_empty()
                 && attempt.names.values().flatten().flatten().next().is_some();
@@ -279,6 +286,7 @@ impl Dialling {
                 DialFailure::Unreachable
             }
         };
+
         self.attempts
             .extract_if(|_, attempt| attempt.is_over())
             .map(|(outbound_id, over)| (outbound_id, why(&over)))
@@ -295,6 +303,7 @@ impl Dialling {
             .attempts
             .iter_mut()
             .filter(|(_, attempt)| is_ready(attempt));
+
         // Attempts without a dial in flight come first.
         let (outbound_id, attempt) =
             ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
@@ -365,6 +374,7 @@ impl Dialling {
         {
             attempt.has_stalled |= now >= began + patience.stalled_after;
         }
+
         attempt.next_at = now;
         attempt.start_over_if_stalled(now);
         let over = attempt.is_over();
@@ -387,11 +397,13 @@ impl Dialling {
         let Some(attempt) = self.attempts.get_mut(&outbound_id) else {
             return Established::TooLate;
         };
+
         attempt.under_way.remove(&connection);
         let first = !std::mem::replace(&mut attempt.won, true);
         if attempt.under_way.is_empty() {
             self.attempts.remove(&outbound_id);
         }
+
         if first {
             Established::Won(outbound_id)
         } else {
@@ -439,9 +451,11 @@ fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> 
         ),
         _ => return None,
     };
+
     if !reach::may_be_dialled(ip, port, we_are_local) {
         return None;
     }
+
     match (parts.next(), parts.next()) {
         (None | Some(Protocol::P2p(_)), None) => Some((rank, bare)),
         _ => None,
@@ -502,6 +516,7 @@ mod tests {
                 .begin(outbound_id, &strings(&[NAME]), we_are_local, now)
                 .unwrap();
             assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
+
             dialling.found("shop.example", &[ip.parse().unwrap()], now);
             let refused = dialling.take_hopeless(now);
             assert_eq!(
@@ -509,6 +524,7 @@ mod tests {
                 Vec::from_iter((!is_dialled).then_some((outbound_id, DialFailure::BadAddress))),
                 "{ip}"
             );
+
             let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
             assert_eq!(
                 dialling.due(now),
@@ -549,6 +565,7 @@ mod tests {
             .begin(outbound_id, &strings(&[NAME, TCP]), false, now)
             .unwrap();
         assert_eq!(dialling.due(now), None);
+
         dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
         assert_eq!(
             dialling.due(now),
@@ -567,12 +584,14 @@ mod tests {
         let now = start + limits::DIAL_STAGGER;
         let connection = ConnectionId::new_unchecked(1);
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+
         dialling.started(outbound_id, connection, now);
         assert_eq!(
             dialling.failed(outbound_id, connection, DialFailure::Unreachable, now),
             None
         );
         assert_eq!(dialling.take_hopeless(now), []);
+
         let end = start + limits::LOOKUP_TIMEOUT;
         assert_eq!(dialling.next_at(), Some(end));
         assert_eq!(
@@ -593,10 +612,12 @@ mod tests {
         dialling.found("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
         assert!(dialling.due(now).is_some());
+
         dialling.started(outbound_id, before, now);
         dialling.restart(|_| false, now);
         assert_eq!(dialling.open_names().count(), 1);
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+
         dialling.started(outbound_id, after, now);
         dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
         assert_eq!(
@@ -636,6 +657,7 @@ mod tests {
             dialling.due(now),
             Some((outbound_id, QUIC.parse().unwrap()))
         );
+
         dialling.started(outbound_id, first, now);
         assert_eq!(dialling.due(now), None);
         assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
@@ -644,6 +666,7 @@ mod tests {
             None
         );
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+
         let second = ConnectionId::new_unchecked(2);
         dialling.started(outbound_id, second, now);
         assert_eq!(
@@ -695,6 +718,7 @@ mod tests {
                 .begin(OutboundId(outbound_id), &many, false, now)
                 .unwrap();
         }
+
         let mut tried = Vec::new();
         for _ in 0..limits::DIAL_ADDRESSES {
             while let Some((outbound_id, _)) = dialling.due(now) {
@@ -713,9 +737,11 @@ mod tests {
             None,
             "the rest waits for one of these to end"
         );
+
         let alive = OutboundId(100);
         dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
         assert_eq!(dialling.due(now), Some((alive, TCP.parse().unwrap())));
+
         let mut count = tried.len();
         while let Some((outbound_id, id)) = tried.pop() {
             let over = dialling.failed(outbound_id, id, DialFailure::Unreachable, now);
@@ -752,6 +778,7 @@ mod tests {
                 )
                 .unwrap();
         }
+
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         for (now, address) in [(start, QUIC), (start + limits::DIAL_STAGGER, TCP)] {
             let mut tried = 0;
@@ -773,6 +800,7 @@ mod tests {
                 .begin(OutboundId(id), &strings(&[TCP]), false, now)
                 .unwrap();
         }
+
         let over = dialling.begin(OutboundId(1000), &strings(&[TCP]), false, now);
         assert_eq!(over, Err(DialFailure::Busy));
         assert_eq!(

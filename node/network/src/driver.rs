@@ -114,6 +114,7 @@ impl SwarmLoop {
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
             return Err(StartError::SecretsWouldBeLogged);
         }
+
         let subscribed = EverSubscribed::default();
         let hints = Bucket::full(seats.hints, Instant::now());
         let mut swarm = behaviour::swarm(&config, seats, subscribed.clone()).map_err(|error| {
@@ -192,6 +193,7 @@ impl SwarmLoop {
         if self.look_at().is_some() {
             self.look_for_change(now);
         }
+
         self.give_up_silent_links(now);
         self.dial_due(now);
         for (link, _) in self.closing.extract_if(|_, at| *at <= now) {
@@ -199,12 +201,14 @@ impl SwarmLoop {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }
+
         if self.sweep_at.take_if(|at| *at <= now).is_some() {
             let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
             for peer in strangers {
                 // This fails only if the peer is already disconnected.
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
+
             for peer in heard {
                 self.swarm
                     .behaviour_mut()
@@ -341,11 +345,13 @@ impl SwarmLoop {
         if self.is_hidden {
             return listen(&mut self.swarm, addresses, false).map(|_| self.is_hidden = false);
         }
+
         if !self.listens_locally {
             // We already listen beyond loopback, so others reach us as soon as this machine has a
             // network.
             return Ok(());
         }
+
         // While a loopback listener has a port, the system refuses the wildcard address at that
         // port. So that listener stays, and each interface gets its own.
         let mut former = self.listening.clone();
@@ -366,6 +372,7 @@ impl SwarmLoop {
             }
             former.retain(|(_, own)| !overlaps(own));
         }
+
         self.listens_locally = listen(&mut self.swarm, &wanted, false)?;
         for (listener, _) in former {
             self.swarm.remove_listener(listener);
@@ -378,19 +385,23 @@ impl SwarmLoop {
         for (outbound_id, reason) in self.dialling.take_hopeless(now) {
             self.dial_failed(outbound_id, reason);
         }
+
         for name in self.dialling.open_names() {
             self.names.ask(name.clone());
         }
+
         while let Some((outbound_id, address)) = self.dialling.due(now) {
             if let Some(destination) = reach::ip(&address) {
                 self.watch.dialling(destination);
             }
+
             let options = DialOpts::unknown_peer_id()
                 .address(address)
                 .allocate_new_port()
                 .build();
             let connection = options.connection_id();
             self.dialling.started(outbound_id, connection, now);
+
             // An error here raises no event.
             if let Err(error) = self.swarm.dial(options) {
                 self.on_dial_error(connection, &error, now);
@@ -434,6 +445,7 @@ impl SwarmLoop {
         if state.requests >= limits::WINDOW_REQUESTS {
             return Err(RequestFailure::Busy);
         }
+
         state.requests += 1;
         state.used = Instant::now();
         if state.is_doubted && channel == Channel::Session {
@@ -441,6 +453,7 @@ impl SwarmLoop {
                 .entry(link)
                 .or_insert(state.used + limits::DOUBTED_ANSWER);
         }
+
         let request = self.exchanges(channel).request(&peer, bytes);
         self.requests
             .insert((channel, request), (outbound_id, link));
@@ -455,6 +468,7 @@ impl SwarmLoop {
             debug!(bytes = bytes.len(), "an answer over the cap, not sent");
             return;
         }
+
         if self.exchanges(open.channel).answer(open.reply, bytes) {
             self.flushing.insert((open.channel, open.request));
             self.last_answer = Some(Instant::now());
@@ -503,6 +517,7 @@ impl SwarmLoop {
                 let event = self.swarm.select_next_some().await;
                 self.note_flushed(&event);
             }
+
             // libp2p reports an answer as sent once it is buffered, and closing the connection
             // would discard the buffer.
             while lingers_until.is_some_and(|until| Instant::now() < until) {
@@ -511,18 +526,21 @@ impl SwarmLoop {
                     () = sleep_until(lingers_until) => {}
                 }
             }
+
             // Listeners are removed only now, since QUIC connections end with theirs.
             self.hide();
             while self.swarm.network_info().num_peers() > 0 {
                 self.swarm.select_next_some().await;
             }
         };
+
         if tokio::time::timeout(limits::SHUTDOWN_GRACE, flushed)
             .await
             .is_err()
         {
             info!("connections cut at shutdown: a peer did not take its answer in time");
         }
+
         drop(self);
         if let Some(done) = done {
             // This fails only if the caller stopped waiting.
@@ -545,6 +563,7 @@ fn listen(
         .iter()
         .map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
+
     // All ports are checked before any is bound, or our own listeners would look like conflicts.
     for (address, parsed) in addresses.iter().zip(&parsed) {
         if !shares_ports && let Some(port) = ports::taken(parsed) {
@@ -554,6 +573,7 @@ fn listen(
             });
         }
     }
+
     let mut listeners = Vec::with_capacity(parsed.len());
     for (address, parsed) in addresses.iter().zip(&parsed) {
         match swarm.listen_on(parsed.clone()) {

@@ -113,6 +113,7 @@ fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
         };
         (topic(number).hash(), parameters)
     });
+
     let parameters = PeerScoreParams {
         topics: topics.collect(),
         // Many honest peers may share an office's address. Forty of them score -64, which is above
@@ -146,6 +147,7 @@ pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
     for hash in &topics {
         config.max_transmit_size_for_topic(limits::HINT_ENCODED_MAX_BYTES, hash.clone());
     }
+
     let config = config.build().map_err(|error| error.to_string())?;
     let filter = WhitelistSubscriptionFilter(topics);
     let authorship = MessageAuthenticity::Anonymous;

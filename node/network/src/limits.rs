@@ -186,6 +186,7 @@ const _: () = {
         SESSION_STREAMS + PAIR_STREAMS + 16 < YAMUX_STREAMS
             && QUIC_STREAMS as usize <= NEGOTIATING_STREAMS
     );
+
     // A stranger has enough streams for its requests, and a fine empties a full bucket.
     assert!(
         STRANGER_STREAMS_BURST as usize >= STRANGER_REQUESTS_BURST as usize + 16
@@ -195,11 +196,13 @@ const _: () = {
         ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST
             && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize
     );
+
     // Peers can still connect while all sessions are in use. They count as strangers until they
     // authenticate and replace another session.
     assert!(
         allod_protocol::model::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL
     );
+
     // The largest frame fits its budget, so that none waits for ever.
     assert!(
         SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES
@@ -207,6 +210,7 @@ const _: () = {
     assert!(
         HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES
     );
+
     // Frames and connections take at most 150 MiB, whatever else the node holds.
     let each = SESSION_OWN_BYTES + PAIR_OWN_BYTES + 122 * 1024;
     assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= 150 << 20);
@@ -370,6 +374,7 @@ mod tests {
                 "{name}"
             );
         }
+
         for Limit { name, value, test } in TABLE {
             let definition = format!("fn {test}()");
             assert!(

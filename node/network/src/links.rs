@@ -143,6 +143,7 @@ mod tests {
         for peer in &peers {
             links.add(*peer, true, start);
         }
+
         links.of_peer(&peers[1]).unwrap().protected = true;
         links.of_peer(&peers[2]).unwrap().exchanges = 1;
         links.of_peer(&peers[3]).unwrap().used = start + Duration::from_secs(1);
@@ -173,6 +174,7 @@ mod tests {
         links.add(peer, true, start);
         links.of_peer(&peer).unwrap().silent_until = Some(start + limits::FLOOD_SILENCE);
         assert!(links.need_a_sweep());
+
         let long = Duration::from_secs(1000);
         assert!(
             links

@@ -32,6 +32,7 @@ impl Names {
         if self.lookups.len() >= limits::LOOKUPS_AT_ONCE || !self.asked.insert(name.clone()) {
             return;
         }
+
         let changes = self.changes;
         self.lookups.push(Box::pin(async move {
             let found = tokio::net::lookup_host((name.as_str(), 0))

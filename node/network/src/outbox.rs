@@ -90,6 +90,7 @@ mod tests {
             outbox.must(down(link));
         }
         assert!(!outbox.hint(0, vec![]));
+
         for link in 0..5 {
             if !outbox.kept.is_empty() {
                 assert_eq!(receiver.recv().await, Some(down(link)));

@@ -105,6 +105,7 @@ fn without_quic_unless(addresses: Vec<String>, starts: fn() -> bool) -> Vec<Stri
     if others.is_empty() || others.len() == addresses.len() || starts() {
         return addresses;
     }
+
     tracing::warn!("QUIC can't start on this system, so only TCP is used");
     others
 }
@@ -135,6 +136,7 @@ pub fn free(rng: &mut dyn CryptoRng) -> u16 {
             .flat_map(|ip| [Type::STREAM, Type::DGRAM].map(|kind| (ip, kind)));
         let mut refused =
             all.filter_map(|(ip, kind)| bind_alone(SocketAddr::new(ip, *port), kind).err());
+
         // Windows denies the ports that it has set aside. A system without IPv6 refuses for another
         // reason.
         !refused.any(|error| {

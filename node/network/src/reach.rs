@@ -34,6 +34,7 @@ impl Reach {
         if address.is_loopback() {
             return Self::Machine;
         }
+
         match address {
             IpAddr::V4(address) => match address.octets() {
                 [0 | 240.., ..] => Self::Nobody,
@@ -211,6 +212,7 @@ impl Routes {
         let Some(address) = address else {
             return u8::MAX;
         };
+
         let is_tunnel = self.tunnels.contains(&address);
         // A network's first address is usually its gateway, so this is probably a container bridge.
         let is_gateway = match address {
@@ -308,6 +310,7 @@ mod tests {
             ),
             ("no network", "", "", "169.254.7.7 127.0.0.1"),
         ];
+
         for (machine, out, tunnels, want) in cases {
             let routes = Routes {
                 out: ips(out),
@@ -374,6 +377,7 @@ mod tests {
             ("255.255.255.255", false, false),
             ("::ffff:255.255.255.255", false, false),
         ];
+
         for (address, from_elsewhere, from_here) in cases {
             let ip = address.parse().unwrap();
             let may =
@@ -381,6 +385,7 @@ mod tests {
             assert_eq!(may(4001), [from_elsewhere, from_here], "{address}");
             assert_eq!(may(0), [false, false], "{address}");
         }
+
         let local = |address: &str| is_local(&address.parse().unwrap());
         assert!(local("/ip4/127.0.0.1/tcp/0") && local("/ip6/::1/udp/1/quic-v1"));
         assert!(!local("/ip4/192.168.1.20/tcp/1") && !local("/ip4/0.0.0.0/tcp/0"));

@@ -68,12 +68,14 @@ pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
                 Err(_) => failure = RouterError::Refused,
             }
         }
+
         if forwarded.is_empty() {
             Err(failure)
         } else {
             Ok(forwarded)
         }
     };
+
     tokio::time::timeout(ANSWERS_WITHIN, asked)
         .await
         .unwrap_or(Err(RouterError::Silent))
@@ -85,6 +87,7 @@ pub async fn close(forwarded: &[String]) -> bool {
     let Ok(router) = find().await else {
         return false;
     };
+
     let asked = async {
         let mut is_closed = true;
         for outer in forwarded.iter().filter_map(|address| dial_address(address)) {
@@ -93,6 +96,7 @@ pub async fn close(forwarded: &[String]) -> bool {
         }
         is_closed
     };
+
     tokio::time::timeout(ANSWERS_WITHIN, asked)
         .await
         .unwrap_or(false)

@@ -118,6 +118,7 @@ impl Node {
             addresses: Vec::new(),
             outbound_ids: 0,
         };
+
         if listens > 0 {
             node.addresses = node
                 .until("listening", |event| match event {
@@ -180,6 +181,7 @@ impl Node {
             self.unread.remove(at);
             return found;
         }
+
         let waited = tokio::time::timeout(DEADLINE, async {
             loop {
                 let event = self.events.recv().await.expect("the driver runs");
@@ -189,6 +191,7 @@ impl Node {
                 self.unread.push_back(event);
             }
         });
+
         waited
             .await
             .unwrap_or_else(|_| panic!("no {what}; instead {:?}", self.unread))

@@ -132,6 +132,7 @@ mod tests {
             let Some(send_back_addr) = self.get_mut().0.pop_front() else {
                 return Poll::Pending;
             };
+
             let listener_id = ListenerId::next();
             let local_addr = Multiaddr::empty();
             Poll::Ready(TransportEvent::Incoming {
@@ -164,6 +165,7 @@ mod tests {
         }
         .rates(Instant::now());
         let refused: Multiaddr = "/ip4/192.0.2.1/tcp/1".parse().unwrap();
+
         // A caller without an IP address is not rate-limited.
         let good: Multiaddr = "/memory/1".parse().unwrap();
         let mut crowd: VecDeque<_> = vec![refused; REFUSED_IN_A_ROW].into();

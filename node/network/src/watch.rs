@@ -56,6 +56,7 @@ impl Watch {
         if now < self.looked + limits::WATCH_INTERVAL {
             return false;
         }
+
         let again =
             |(destination, _): &(IpAddr, _)| (*destination, reach::source_for(*destination));
         let seen = Self {
@@ -103,6 +104,7 @@ mod tests {
             [false, true].map(|is_awaited| watch.next_at(is_awaited)),
             [None, Some(start + limits::WATCH_INTERVAL)]
         );
+
         watch.failed(start);
         let end = start + limits::WATCH_AFTER_FAILURE;
         watch.has_changed(end - limits::WATCH_INTERVAL);
@@ -132,6 +134,7 @@ mod tests {
         {
             watch.dialling(numbered(number));
         }
+
         let is_watched = |number| {
             watch
                 .destinations

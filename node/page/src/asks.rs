@@ -54,6 +54,7 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
         if !is_column(selector) {
             return found.next().cloned();
         }
+
         let count = found.count();
         let id = if count < PREVIEW_MAX_VALUES {
             "page-column-values"
@@ -63,6 +64,7 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
         (count > 0).then(|| text_field(say_text(msg!(id, count))))
     };
     let mut things = Vec::new();
+
     for needed in [true, false] {
         let asked = ask.selectors.iter().filter(|each| each.required == needed);
         let values =
@@ -114,10 +116,12 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
                 (action_to("/", "page-back-today"))
             });
     }
+
     context.hand_over(Handover::Ask(&detail)).await?;
     if let Some(terms_first) = terms::before_ask(&detail) {
         return Ok(terms_first);
     }
+
     let things = things(ask, &detail.values);
     let is_answer = |selector: &str| parts(selector).0 == "answer";
     let mut uncomputed = selectors_of(
@@ -127,6 +131,7 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
             .filter(|thing| thing.value.is_empty()),
     );
     uncomputed.retain(|selector| is_answer(selector));
+
     // A phone is not there to be asked.
     let is_impossible = ask.mode == Mode::Reference && context.is_phone();
     let mine = own_details(&context).await?;
@@ -211,6 +216,7 @@ fn item(
         (bdi(&thing.label)) " "
         @if needed { (bold("page-ask-needed")) } @else { span { (say("page-ask-choice")) } }
     };
+
     let unticked = html! {
         (say_about(if needed { "page-ask-stays-needed" } else { "page-ask-stays" }, peer))
         @if thing.is_delicate() { " " (say("page-ask-delicate")) }
@@ -228,6 +234,7 @@ fn item(
     } else {
         marked_value(&thing.value)
     };
+
     html! {
         (Choice::checkbox("lend", &format!("thing{place}"), &selectors)
             .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
@@ -283,6 +290,7 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
         .options(shorter_at.map(|at| (&shorter, locale().date(at).render())))
         .option("day", "page-ask-until-other")
         .selected(typed("until"));
+
     html! {
         div.duration {
             (ends)
@@ -308,6 +316,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     if only.is_empty() {
         return ask_again(context, id, &sent, say("page-ask-nothing-ticked")).await;
     }
+
     let detail = context.call(ShowAsk::new(&id)).await?;
     let is_blank = |selector: &str| is_missing(&detail, selector) && !sent.has(selector);
     if let Some(blank) = sent
@@ -318,6 +327,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         let things = mention_own(&Vec::from_iter(blank.split(' ')));
         return ask_again(context, id, &sent, say(msg!("page-ask-blank", things))).await;
     }
+
     // A part of an address may stay empty. What is typed for a thing that is not ticked is not
     // saved either.
     only.retain(|selector| !is_blank(selector));
@@ -328,12 +338,14 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     if !typed.is_empty() {
         write(&context, &typed, &format!("/asks/{id}")).await?;
     }
+
     // A day that could be taken for its month is shown as it was read, before it leaves.
     let dates = dates_read(&typed);
     if !dates.0.is_empty() {
         context.said = Some(html! { (say("page-ask-check-date")) (dates) });
         return question(context, id, Some(&sent)).await;
     }
+
     let ask = detail.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
     let day = sent.one(if sent.one("until") == "day" {
@@ -352,6 +364,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let Err(error) = context.try_call(answer.terms(sent.some("terms"))).await else {
         return lent(context.about(&ask.peer).await, &id).await;
     };
+
     let why = bdi(&context.refusal(&error)?);
     if !sent.has("terms") && terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
         return Ok(context.tell(
@@ -429,6 +442,7 @@ pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
             needed,
             purpose = purpose(&locale(), &ask.purpose)
         );
+
         // The asker chose its dates, so none of them is a deadline.
         Item::new(Rank::Asks, asks_title(ask), &path, why)
             .action(path, "page-ask-see")

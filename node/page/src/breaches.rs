@@ -41,6 +41,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .cause(breach.at)
             .notice(title, "page-leak-see")
     };
+
     Ok(
         in_turns(all.iter().filter(|breach| !breach.done), |breach| {
             &breach.peer
@@ -56,6 +57,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let Some(breach) = all.iter().find(|breach| breach.breach == id) else {
         return Ok(nothing_there(context).await);
     };
+
     let name = &breach.peer;
     let peer = context.peer(name).await?;
     let mut loans = context.given(Some(name)).await?;
@@ -131,6 +133,7 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
     let Some((month, unusual)) = last else {
         return html! {};
     };
+
     // Months are counted in UTC, and the middle of one has the same name everywhere.
     let middle = format!("{month}-15T12:00:00Z");
     let month = time(&middle)
@@ -142,6 +145,7 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
         count = unusual.count,
         usual = unusual.usual
     );
+
     let fields = html! {
         div.field {
             label for="why" { (hinted("page-why-text", "page-why-how")) }

@@ -120,6 +120,7 @@ impl Features for Computer {
                 review::news(reader).boxed(),
             ];
         }
+
         let mut sources = screens::news::of_lending(reader);
         sources.extend([
             bills::news::news(reader).boxed(),
@@ -250,6 +251,7 @@ impl Features for Computer {
                 companies::open_requests(context).await?
             };
             let register = companies::section(context, &others, &requests, searched);
+
             Ok(OtherCompanies {
                 known,
                 found: others.len(),

@@ -187,6 +187,7 @@ async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
     let Some((device, loan)) = found else {
         return Ok(nothing_there(context).await);
     };
+
     let title = msg!(
         "devices-page-take-back-title",
         peer = &loan.peer,
@@ -219,6 +220,7 @@ async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
     else {
         return Ok(nothing_there(context).await);
     };
+
     context.question(Tab::Settings, "devices-page-block").show(html! {
         (back(HERE, "devices-page"))
         (headline(say_about("devices-page-block-title", peer)))
@@ -280,6 +282,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .iter()
         .filter(|device| device.state == LinkState::Linked);
     let mut items = Vec::from_iter(linked.flat_map(endings).take(LINES));
+
     items.extend(
         devices
             .into_iter()

@@ -83,6 +83,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
     for record in &gift.newest {
         examples.push(example(record, &context.fields_or_none(record).await?));
     }
+
     let title = match (gift.accepted, gift.waits()) {
         (true, _) => "page-gifts-is-accepted",
         (false, true) => "page-gifts-question",
@@ -95,6 +96,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
     };
     let may_accept = !gift.accepted && !gift.is_reserved();
     let may_refuse = !gift.refused;
+
     context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
         div.top {

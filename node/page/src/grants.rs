@@ -36,6 +36,7 @@ pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
     let Some(last) = wanted.clone().map(|one| one.at).max() else {
         return Markup::default();
     };
+
     let paths = wanted.map(|one| &one.path).collect_vec();
     let downloaded = msg!(
         "page-downloaded",
@@ -70,6 +71,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     if taken.is_empty() && !has_unlisted {
         return Ok(go(company_path(peer)));
     }
+
     let selectors = selectors_of(&taken);
     let totals = context.call(ShowUseTotals::new(peer)).await?;
     let title = if has_unlisted {
@@ -82,6 +84,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     if !what.is_empty() {
         hidden.extend(selectors.iter().map(|selector| ("what", *selector)));
     }
+
     let ends = |is_gift: bool| {
         let mut grants = lent
             .grants
@@ -124,6 +127,7 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let mut url = Url::new("/taken-back")
         .with("from", peer)
         .with_some("until", until.as_deref());
+
     for revoked in &answer.revoked {
         url = url
             .with("grant", &revoked.grant)
@@ -145,6 +149,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     for id in asked.all("grant") {
         grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
     }
+
     let view = context.peer(peer).await?;
     let totals = context.call(ShowUseTotals::new(peer)).await?;
     let context = context.about(peer).await;
@@ -165,6 +170,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     } else {
         say(msg!("page-taken-you-at", at))
     };
+
     let steps = [
         (true, "page-taken-you", when),
         if heard {
@@ -204,6 +210,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     } else {
         "page-taken-title"
     };
+
     context.question(Tab::Companies, "page-take-back").show(html! {
         (headline(msg!(title, things = mention_own(&what))))
         ol.way aria-live="polite" {
@@ -247,6 +254,7 @@ pub async fn values(
     for some in single.chunks(LINES) {
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
+
     // A paused loan follows too, once it is resumed.
     let follows = |path: &str| {
         let mut following = lent
@@ -261,6 +269,7 @@ pub async fn values(
         })
     };
     let mut values = Vec::new();
+
     for selector in selectors {
         let field = fields
             .iter()

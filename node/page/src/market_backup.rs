@@ -47,6 +47,7 @@ async fn choose(context: PageContext) -> PageResult {
         .into_iter()
         .map(|one| one.market)
         .collect_vec();
+
     let in_use = kept
         .market
         .iter()
@@ -59,6 +60,7 @@ async fn choose(context: PageContext) -> PageResult {
         .chain(peers.iter().flat_map(|peer| &peer.markets))
         .unique();
     let known = known.collect_vec();
+
     let option = |(place, market): (usize, &String)| {
         let users = peers
             .iter()
@@ -72,6 +74,7 @@ async fn choose(context: PageContext) -> PageResult {
             .checked(in_use.contains(&market) || in_use.is_empty() && known.len() <= 2)
             .titled(market.render(), hint)
     };
+
     context.question(Tab::Settings, "market-backup-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("market-backup-title", "market-backup-lead"))
@@ -99,6 +102,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
     let Some(market) = chosen.next() else {
         return Ok(context.tell(HERE, late(say("market-backup-none-chosen"))));
     };
+
     let also = chosen.map(str::to_owned).collect_vec();
     let kept = context
         .call_or_back(SetMarketBackup::new(market).also(also), HERE)
@@ -126,6 +130,7 @@ pub async fn holding(context: &PageContext) -> Markup {
     let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else {
         return Markup::default();
     };
+
     let is_renewed = !matches!(
         kept.state.known(),
         Some(MarketBackupState::Restored | MarketBackupState::Superseded)
@@ -157,6 +162,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             kept = u64::from(kept.last.is_some())
         ),
     };
+
     let item = || {
         Item::new(Rank::Waits, "market-backup-news", path, line)
             .action(path, action)

@@ -161,6 +161,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     } else {
         "page-markets-none-own"
     };
+
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))
@@ -191,6 +192,7 @@ fn row(context: &PageContext, one: &MarketJson) -> Markup {
         things,
         areas = one.areas.join(", ").render()
     );
+
     html! {
         div.row {
             h3 { (one.market) }
@@ -255,6 +257,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         context.said = Some(late(html! { (context.refusal(&error)?) " " (lost_proxy) }));
         return list(context, sent).await;
     }
+
     let market = MarketUrl::parse(market)
         .map(|url| url.to_string())
         .unwrap_or_default();

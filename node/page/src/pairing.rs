@@ -177,6 +177,7 @@ async fn choose_page(
     if let Some(peer) = moved {
         return moved_page(context, peer, typed, wrong).await;
     }
+
     let missed = missed(context, typed).await?;
     context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
@@ -219,6 +220,7 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
         };
         return Ok(html! { p { (crate::markets::suggestion(id)) } });
     }
+
     let is_device = aim == Aim::Device;
     let needed = if is_device {
         context.items(ListMarkets::new()).await?.is_empty()
@@ -253,6 +255,7 @@ async fn read(context: PageContext, form: Multipart) -> PageResult {
         )
         .await;
     };
+
     let why = match context.page.host().scan(picture).await {
         Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
         Ok(None) => say_text("page-connect-no-code"),
@@ -347,6 +350,7 @@ pub async fn accept(
         }
         begun.map(|view| go(format!("/connect/{}", view.id)))
     };
+
     let error = match accepted {
         Err(ClientError::Answered(error)) if error.code != Code::Locked => error,
         other => return other.map_err(|error| context.trouble(&error)),
@@ -404,6 +408,7 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
     if sent.one("reach") == "yes" && context.is_owner() {
         context.call(LetOthersReach::new()).await?;
     }
+
     let invited = context
         .call(Invite::new().device(sent.has("device")))
         .await?;
@@ -451,10 +456,12 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     let Some(invited) = invited else {
         return Ok(go("/connect"));
     };
+
     let view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     if view.stage != PairingState::Open {
         return Ok(go(format!("/connect/{id}")));
     }
+
     let invitation = &invited.invitation;
     let (title, back_to) = beginning(invited.device);
     let time = locale().clock(invited.expires.0);
@@ -468,6 +475,7 @@ async fn shown(context: PageContext, id: String) -> PageResult {
             "page-connect-code",
         ),
     };
+
     context.question(Tab::Companies, title).show(html! {
         (back(back_to, title))
         (how)
@@ -521,6 +529,7 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
             view = later;
         }
     }
+
     let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
         Some(PairingState::Comparing) if view.device => compare(
@@ -626,6 +635,7 @@ fn compare(
         hinted("page-company-call", identity(company))
     };
     let (title, back_to) = beginning(view.device);
+
     html! {
         (back(back_to, title))
         @if view.by_code {
@@ -672,9 +682,11 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
             .question(Tab::Companies, beginning(view.device).0)
             .show(content);
     }
+
     let view = answer.map_err(|error| context.trouble(&error))?;
     let known = view.peer.as_text();
     let wanted = sent.one("name");
+
     // A refused name does not stop the pairing: it can be changed on the company's page.
     let is_renamed = wanted != known
         && context

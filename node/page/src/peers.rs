@@ -49,6 +49,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
             html! { span { (say_about("page-doubt-yes", name)) } },
         )
     };
+
     html! {
         (unrecognised::note(peer))
         @if let Some(market) = &peer.lost_box_at { (remark(msg!("markets-lost-peer", peer = name, market))) }
@@ -98,6 +99,7 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
                 .iter()
                 .any(|grant| grant.state == GrantState::Suspended)
     });
+
     Ok(html! {
         @for peer in &peers { (notes(context, peer)) }
         @for (name, _) in paused.take(SHOWN) {

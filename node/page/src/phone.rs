@@ -83,6 +83,7 @@ async fn new_request(context: PageContext, sent: FormData) -> PageResult {
     let Some(who) = sent.some("who") else {
         return choose_company(&context).await;
     };
+
     let peer = context.peer(who).await?;
     Ok(choose_right(
         &context,

@@ -37,6 +37,7 @@ async fn all(context: PageContext) -> PageResult {
     if context.is_company() {
         return queue::queue(context).await;
     }
+
     let mut requests = context
         .at_least(
             LISTED_MAX,
@@ -45,6 +46,7 @@ async fn all(context: PageContext) -> PageResult {
         .await?;
     requests.reverse();
     requests.retain(counts);
+
     // Open requests come first, the most urgent on top.
     requests.sort_by_key(|request| {
         (
@@ -56,6 +58,7 @@ async fn all(context: PageContext) -> PageResult {
         .iter()
         .filter(|request| request.next.is_some() && request.state != RequestState::Draft)
         .count();
+
     context.screen(Tab::Companies, "page-requests").show(html! {
         div.top {
             h1 { (msg!("page-requests-title", count = open)) } (company_places("/requests"))
@@ -131,6 +134,7 @@ pub fn sent(requests: &[RequestJson]) -> Markup {
             p.late[request.state == RequestState::Overdue] { (bdi(&standing(&locale(), request))) }
         }
     };
+
     html! {
         @if !first.is_empty() {
             section.part {
@@ -150,6 +154,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     if let Some(letter) = allod_messages::rights::letter_of(&request) {
         context.hand_over(Handover::Request(letter)).await?;
     }
+
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
     // The note is an addition, so the request is shown even if its company can't be read.
     let company = if request.next.is_some() {
@@ -167,6 +172,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             }
         }
     };
+
     context.screen(Tab::Companies, say_text(request.right.message("right"))).show(html! {
         (back("/requests", "page-requests"))
         div.top {

@@ -57,6 +57,7 @@ async fn all(context: PageContext) -> PageResult {
         (0, 0) => say("rules-none"),
         (no, yes) => say(msg!("page-rules-title", no, yes)),
     };
+
     context.screen(Tab::Companies, "page-rules").show(html! {
         div.top { h1 { (title) } (company_places("/rules")) (lead_line("page-rules-lead")) }
         section.part {
@@ -169,6 +170,7 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
             }
         }
     };
+
     context.drawer(
         "page-rules-refuse",
         "/rules",
@@ -233,6 +235,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             purpose = purpose(&locale(), &loan.purpose),
             day
         );
+
         let actions = html! {
             @if loan.active {
                 (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
@@ -242,11 +245,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
             (link_to("/rules", "page-rules"))
         };
+
         let end = if loan.active {
             locale().until(time(&loan.until))
         } else {
             say("rules-loan-over")
         };
+
         // Each loan has a link of its own, so that each is notified.
         Item::new(
             Rank::ByRule,

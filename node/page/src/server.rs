@@ -359,6 +359,7 @@ impl Page {
         if self.host().is_demo() {
             return false;
         }
+
         let home = self.home().to_owned();
         let wanted = passphrase.is_some();
         let done =
@@ -380,6 +381,7 @@ impl Page {
         else {
             return false;
         };
+
         self.client()
             .call(Unlock::new().passphrase(Secret::new(&passphrase)))
             .await
@@ -404,6 +406,7 @@ impl Page {
         if !listening.is_empty() {
             return Ok(());
         }
+
         let wanted = self.place().port;
         let listeners = match bind(wanted).await {
             Err(_) if wanted != 0 => bind(0).await?,
@@ -420,6 +423,7 @@ impl Page {
         if moved && !self.first().is_under_way() {
             self.settle();
         }
+
         let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         for listener in listeners {
             listening.spawn(serve(listener, router(self.clone()), Arc::clone(&room)));
@@ -464,6 +468,7 @@ async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
             tokio::time::sleep(Duration::from_millis(50)).await;
             continue;
         };
+
         let router = router.clone();
         connections.spawn(async move {
             if allod_platform::caller::is_owner(&stream).await {

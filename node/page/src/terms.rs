@@ -87,6 +87,7 @@ async fn mine(context: PageContext) -> PageResult {
     } else {
         Vec::new()
     };
+
     context.screen(Tab::Companies, "terms-page").show(html! {
         div.top {
             h1 { (msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len()))) }
@@ -157,6 +158,7 @@ async fn choose(context: PageContext) -> PageResult {
     let base = ready
         .iter()
         .rfind(|set| set.clauses.iter().all(|clause| has(&clause.clause)));
+
     // Clauses that were added in the terminal are offered too, or this form would drop them unseen.
     let is_added = |word: &&str| {
         !EXTRAS.contains(word)
@@ -170,6 +172,7 @@ async fn choose(context: PageContext) -> PageResult {
     let own = own
         .map(|one| one.sentences.values().join(" | "))
         .collect_vec();
+
     context.question(Tab::Companies, "terms-page-what").show(html! {
         (back("/terms", "terms-page"))
         (context.form("/terms/choose", html! {
@@ -268,6 +271,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
             None => Ok(go(Url::new("/asks").part(&id))),
         };
     }
+
     let one = context.call(ShowProposal::new(&id)).await?;
     if one.direction == AskWay::Out && !one.answers.is_empty() {
         let ask = match wanted.some("ask") {
@@ -276,6 +280,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         };
         return question(&context, &id, &one.who, &one.changes, ask.as_ref()).await;
     }
+
     let mut loans = context
         .at_least(LISTED_MAX, ListGrants::new().peer(&one.who))
         .await?;
@@ -347,6 +352,7 @@ async fn question(
         (None, _) => say("terms-page-added"),
         (_, None) => say("terms-page-dropped"),
     };
+
     context.question(Tab::Companies, msg!("terms-is-countered-out", peer)).show(html! {
         (back("/terms", "terms-page"))
         div.top {
@@ -394,6 +400,7 @@ async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult 
     let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else {
         return one(context, id, sent).await;
     };
+
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
     Ok(if sent.has("ask") {
         go(ask)
@@ -412,6 +419,7 @@ async fn download_receipt(context: PageContext, id: String, wanted: FormData) ->
             receipt_text(&data, lang()),
         ),
     };
+
     Ok(letter_format::attachment(
         &format!("{}.{extension}", receipt_id(&data)),
         kind,
@@ -460,6 +468,7 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
             sentence(clause)
         }
     };
+
     html! {
         div {
             (folded(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {

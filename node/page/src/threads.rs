@@ -65,6 +65,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         };
         return Ok(Vec::from_iter(newest.map(item)));
     }
+
     let item = |thread: &ThreadJson| {
         let title = msg!("threads-wrote", peer = &thread.peer);
         let here = path(&thread.id);
@@ -135,6 +136,7 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
         company_path(name)
     };
     let (newest, earlier) = page.items.split_first().unzip();
+
     let action = |action: &str, text: Markup| {
         context.post_button(
             "",
@@ -143,6 +145,7 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
             html! { span { (text) } },
         )
     };
+
     context.screen(Tab::Companies, "threads-place").bad_request_if(!typed.is_empty()).show(html! {
         (back(above, bdi(name)))
         div.top {

@@ -25,6 +25,7 @@ async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<Compu
             missing: value.err().map(str::to_owned),
             delicate: answer.is_delicate(),
         };
+
     let listed = |one: Computed| {
         described(
             one.answer,
@@ -32,6 +33,7 @@ async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<Compu
             one.is_fixed,
         )
     };
+
     // A company sees the names that it can ask for.
     let items = if api.is_company() {
         ComputedAnswer::iter()

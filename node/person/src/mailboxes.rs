@@ -125,6 +125,7 @@ pub async fn report(
         let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else {
             return;
         };
+
         let mails = mails.unwrap_or(one.mails);
         let is_recent = one
             .last
@@ -132,6 +133,7 @@ pub async fn report(
         if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
             one.last = Some(now);
         }
+
         one.state = state;
         one.mails = mails;
     };

@@ -66,6 +66,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
         totals.sort_by_key(|total| Reverse(total.count));
+
         PaymentsJson {
             items: lines.iter().map(|line| payment_json(line, index)).collect(),
             next,
@@ -88,6 +89,7 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         }
         .into());
     }
+
     let currency = request.currency.map(|code| {
         if code == NO_CURRENCY {
             String::new()
@@ -102,6 +104,7 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
     };
     let flow = category.as_deref().map_or(Flow::Spending, Flow::of);
+
     let filter = Filter {
         flow,
         days: days(request.since, request.until)?,
@@ -110,21 +113,25 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         currency,
         only: None,
     };
+
     let Some(id) = request.contract else {
         return Ok(filter);
     };
+
     if filter.payees.is_some() {
         return Err(bad_parameter(
             "contract",
             "does not go with company or payee",
         ));
     }
+
     let is_named = |place: &usize| {
         books
             .payments
             .get(*place)
             .is_some_and(|payment| *payment.record == *id.as_str())
     };
+
     // A correction may have ended the contract, which then has no payments.
     let contract = books
         .contracts

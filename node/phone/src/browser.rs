@@ -207,6 +207,7 @@ impl Environment for InBrowser {
                 answer_max_bytes: max_bytes + 1,
                 is_long_poll: false,
             };
+
             match Fetcher(reach).send(call).await? {
                 (200..300, body) if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
                 (200..300, body) => Ok(body),
@@ -250,6 +251,7 @@ impl Fetcher {
                     || matches!(last, "local" | "localhost")
             }),
         };
+
         match (uri.scheme_str(), self.0) {
             (Some("https"), reach) => reach == Reach::Any || !is_private,
             (Some("http"), Reach::Any) => is_this_machine(host),
@@ -271,6 +273,7 @@ impl Connection for Fetcher {
         if !self.may_call(request.uri()) {
             return Box::pin(async { Err(WebError::NotAllowed) });
         }
+
         let pair = |one: &str, other: &str| Array::of2(&one.into(), &other.into());
         let line = pair(request.method().as_str(), &request.uri().to_string());
         let headers = request.headers().iter();
@@ -288,6 +291,7 @@ impl Connection for Fetcher {
                 ))
             },
         );
+
         Box::pin(async move {
             BROWSER
                 .timeout(within, answer)

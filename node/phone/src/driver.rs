@@ -106,6 +106,7 @@ impl Driver {
                 Order::Wake => {}
             }
         }
+
         self.markets.shut_down();
         browser::stopped();
     }
@@ -132,6 +133,7 @@ impl Driver {
             };
         let (courier, errands) = mpsc::unbounded_channel();
         let (events_in, mut events) = mpsc::channel(EVENTS_WAITING);
+
         BROWSER.spawn(Box::pin(courier::serve(
             BROWSER,
             self.markets.clone(),
@@ -142,6 +144,7 @@ impl Driver {
             addresses: Vec::new(),
         }]);
         let storage = DiskWatch::new(browser::space);
+
         let mut running = Running {
             driver: self,
             engine,
@@ -184,16 +187,19 @@ impl Running<'_> {
             while !self.inbox.is_empty() {
                 self.turn().await?;
             }
+
             let wake_in = self
                 .engine
                 .wake_in(now(self.driver.began))
                 .unwrap_or(SLEEP_MAX)
                 .min(SLEEP_MAX);
+
             // Due work advances by one step in each batch under any load, and the timer lets the
             // browser draw.
             if wake_in.is_zero() {
                 self.inbox.push_back(Event::Tick);
             }
+
             let order = tokio::select! {
                 Some(order) = orders.recv() => Some(order),
                 Some(event) = events.recv() => {
@@ -202,6 +208,7 @@ impl Running<'_> {
                 }
                 () = BROWSER.sleep(wake_in) => None,
             };
+
             self.inbox
                 .extend(std::iter::from_fn(|| events.try_recv().ok()).take(EVENTS_WAITING));
             match order {
@@ -275,6 +282,7 @@ impl Running<'_> {
             store.commit(writes)
         };
         let effects = steps.commit(&event_buffer.changes, write).await?;
+
         // A tab that was frozen may wake before it learns that another has taken over. It must send
         // nothing then.
         if !has_written
@@ -284,6 +292,7 @@ impl Running<'_> {
         {
             browser::commit(&Batch::new()).await?;
         }
+
         for effect in effects {
             self.perform(effect).await?;
         }
@@ -304,6 +313,7 @@ impl Running<'_> {
                 .message_bytes(message, now(*began), &mut rng(), store)
         };
         let order = |command| drop(self.courier.send(courier::Order::Command(command)));
+
         match effect {
             Effect::Reply { ticket, outcome } => {
                 // A caller that has given up loses only its answer.

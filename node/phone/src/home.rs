@@ -81,9 +81,11 @@ impl Home {
                 _ => batch.put(key, value),
             }
         }
+
         if batch.is_empty() && settings.is_none() && vault.is_none() {
             return Ok(None);
         }
+
         let settings: serde_json::Value = settings
             .and_then(|it| serde_json::from_slice(&it).ok())
             .unwrap_or_default();
@@ -96,6 +98,7 @@ impl Home {
         let Ok(settings) = serde_json::from_slice(settings.to_string().as_bytes()) else {
             return Err(NodeRefusal::VaultDamaged {}.into());
         };
+
         let vault = vault.ok_or(NodeRefusal::VaultDamaged {})?;
         let mut store = MemoryStore::new();
         store.commit(&batch)?;

@@ -73,6 +73,7 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
     };
     let explain =
         |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
+
     let app = App {
         session: Mutex::new(Session {
             lang,
@@ -83,6 +84,7 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
         making: Default::default(),
     };
     let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
+
     if let Some((home, store)) = stored.map_err(explain)? {
         let vault = home.vault().map_err(explain)?;
         let open = (vault.protection() == ProtectionKind::None)
@@ -130,6 +132,7 @@ impl App {
             }
             .into());
         }
+
         vault.set_store_created();
         let bytes = vault.to_bytes(&mut rng());
         start(
@@ -166,6 +169,7 @@ impl Host for App {
         if is_tap {
             session.tapped = now;
         }
+
         Some(Visit {
             token: String::new(),
             said: session.said.take_if(|_| is_tap),
@@ -244,6 +248,7 @@ impl PhoneHost for App {
             if backup.about.kind != KindWord::Person {
                 return Err(NodeRefusal::CompanyOnPhone {}.into());
             }
+
             let mut store = MemoryStore::new();
             backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
             protect(&mut backup.vault, None, &mut rng());
@@ -267,6 +272,7 @@ impl PhoneHost for App {
             if !is_unconfirmed {
                 return Ok(None);
             }
+
             api.step(|tx| {
                 Ok(Some(Zeroizing::new(
                     tx.snapshot().1.phrase().words().join(" "),

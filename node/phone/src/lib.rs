@@ -88,6 +88,7 @@ pub async fn request(
         .oneshot(request.body(Body::from(body))?)
         .await?
         .into_parts();
+
     let header = |(name, value): (&axum::http::HeaderName, &axum::http::HeaderValue)| {
         Array::of2(
             &name.as_str().into(),

@@ -97,6 +97,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         began,
     };
     spawn_local(driver.run(waiting));
+
     let node = NODE.get_or_init(|| {
         Arc::new(Node {
             home,
@@ -106,6 +107,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
             stopping: Default::default(),
         })
     });
+
     let api = Api::new(Host {
         system: node.clone(),
         platform: Platform::Phone,
@@ -120,6 +122,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         hooks: Hooks::default(),
         extensions: Extensions::new(),
     });
+
     let own = routes!(
         "node",
         [status, lock, unlock, change_passphrase, examine, backup]
@@ -210,6 +213,7 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         role: NodeRole::Writer.into(),
         ..StatusJson::default()
     };
+
     let counts = match api.output(command::Status {}).await {
         Err(failure) if failure.code == Code::Locked => return Ok(sealed),
         counts => counts?,

@@ -109,9 +109,11 @@ mod tests {
             [true, true, true, false, false]
         );
         assert_eq!(bucket.overdrawn(), 2);
+
         let later = start + Duration::from_millis(1100);
         assert_eq!([(); 3].map(|()| bucket.take(later)), [true, true, false]);
         assert_eq!(bucket.overdrawn(), 3);
+
         let much_later = start + Duration::from_secs(3600);
         assert_eq!(
             [(); 4].map(|()| bucket.take(much_later)),

@@ -51,10 +51,12 @@ pub fn gaps() -> Vec<Gap> {
         },
     );
     let mut gaps = Vec::new();
+
     // Without a loopback interface nobody can call the page.
     if matches!(caller::can_be_named(), Ok(false)) {
         gaps.push(Gap::CallerUnknown);
     }
+
     gaps.extend(of_reader);
     if cfg!(windows) {
         gaps.push(Gap::MemoryOpen);

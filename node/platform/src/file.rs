@@ -171,6 +171,7 @@ mod tests {
             assert_eq!(decoded(bytes, true).unwrap().as_str(), "Zoë");
         }
         assert!(decoded(b"Zo\xEB", true).is_none());
+
         // Elsewhere a mark was always part of the passphrase, which must go on opening its vault.
         assert_eq!(
             decoded(b"\xEF\xBB\xBFZo", false).unwrap().as_str(),
@@ -198,6 +199,7 @@ mod tests {
         if is_alone() {
             return drop(io::read_to_string(io::stdin()));
         }
+
         let folder = tempfile::tempdir().unwrap();
         let [growing, done] =
             ["growing", "done"].map(|name| canonical(folder.path()).unwrap().join(name));

@@ -138,6 +138,7 @@ impl Home {
         if !place.found.lock() {
             return Err(HomeError::InUse { process: None });
         }
+
         // The process id is only informative, so it needs no sync, and a full disk may refuse it.
         let _ = lock
             .set_len(0)
@@ -195,6 +196,7 @@ pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
             dir: dir.to_owned(),
         });
     }
+
     let other = system::other_owner(dir).with_path(dir)?;
     other.map_or(Ok(()), |owner| {
         Err(HomeError::OfAnother {
@@ -209,14 +211,17 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
     if dir.is_dir() {
         return Ok(());
     }
+
     let parent = dir
         .parent()
         .filter(|parent| !parent.as_os_str().is_empty())
         .unwrap_or(Path::new("."));
+
     // A drive that does not exist has no parent that could be made.
     if dir.parent().is_some() {
         create_directory(parent)?;
     }
+
     match system::create_directory(dir) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists && dir.is_dir() => {}
         made => made?,
@@ -269,12 +274,14 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
             "not the path of a file",
         ));
     };
+
     let dir = if dir.as_os_str().is_empty() {
         Path::new(".")
     } else {
         dir
     };
     let new = unfinished(path);
+
     // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&new))?;
     let written = file::private()
@@ -287,6 +294,7 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
             file.write_all(content)?;
             file::sync(&file)
         });
+
     written
         .and_then(|()| system::rename(&new, path))
         .inspect_err(|_| {
@@ -354,6 +362,7 @@ mod tests {
         replace_file(&path, b"first").unwrap();
         let pinned = Pinned::with_content(&path).unwrap();
         assert!(pinned.is_kept());
+
         replace_file(&path, b"second").unwrap();
         assert!(!pinned.is_kept());
         fs::remove_file(&path).unwrap();
@@ -387,6 +396,7 @@ mod tests {
             Home::open(&dir).unwrap_err(),
             HomeError::Missing { dir: dir.clone() }
         );
+
         fs::write(&dir, "").unwrap();
         assert_eq!(
             Home::open(&dir).unwrap_err(),

@@ -119,13 +119,16 @@ mod tests {
             talk(&listener, connect(&path).await.unwrap()).await;
         }
         assert!(is_listening(&path));
+
         std::fs::hard_link(&path, &left).unwrap();
         drop(listener);
         assert!(!path.exists());
+
         // Another test's child may hold the socket between fork and exec.
         while is_listening(&left) {
             tokio::task::yield_now().await;
         }
+
         let error = connect(&left).await.map(drop).unwrap_err();
         assert!(
             matches!(

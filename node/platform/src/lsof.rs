@@ -77,6 +77,7 @@ mod tests {
             std::path::Path::new(PROGRAM).exists(),
             "this test needs lsof"
         );
+
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let written = tempfile::tempfile().unwrap();
         let call = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
@@ -86,6 +87,7 @@ mod tests {
         let [is_written, is_read] =
             [&written, &read].map(|file| file.metadata().map(|it| (it.dev(), it.ino())).unwrap());
         let mut command = Command::new("sleep");
+
         let mut program = command
             .arg("600")
             .stdin(OwnedFd::from(call))

@@ -50,6 +50,7 @@ fn matches(pattern: &Path) -> Option<Vec<OsString>> {
     if !name.contains('.') && !pattern.to_str()?.contains('\\') {
         return None;
     }
+
     let name = WildMatch::new_case_insensitive(name);
     let fits = |file: &OsString| name.matches(&file.to_string_lossy());
     let names = std::fs::read_dir(pattern.with_file_name("."))
@@ -82,6 +83,7 @@ pub fn typed_path(text: &str) -> PathBuf {
     let variable = parts
         .next()
         .and_then(|first| first.to_str()?.strip_prefix('%')?.strip_suffix('%'));
+
     if let Some(folder) = variable
         .and_then(std::env::var_os)
         .map(PathBuf::from)
@@ -89,6 +91,7 @@ pub fn typed_path(text: &str) -> PathBuf {
     {
         return folder.join(parts.as_path());
     }
+
     let rest = ["~", "%USERPROFILE%"]
         .iter()
         .find_map(|own| path.strip_prefix(own).ok());
@@ -108,6 +111,7 @@ mod tests {
         for name in ["b.CSV", "a.csv", "a.txt"] {
             std::fs::write(inside(name), "").unwrap();
         }
+
         let of = |word: OsString| expanded(word.to_str().unwrap());
         assert_eq!(of(inside("*.csv")), [inside("a.csv"), inside("b.CSV")]);
         assert_eq!(
@@ -118,6 +122,7 @@ mod tests {
             of(inside("b*")),
             [inside(if cfg!(windows) { "b.CSV" } else { "b*" })]
         );
+
         for word in [
             "*".into(),
             inside("*.ofx"),
@@ -135,6 +140,7 @@ mod tests {
             expanded("~/notes"),
             [std::env::home_dir().unwrap().join("notes")]
         );
+
         let variable = if cfg!(windows) { "APPDATA" } else { "HOME" };
         assert_eq!(
             typed_path(&format!("%{variable}%/a")),

@@ -78,6 +78,7 @@ impl Signals {
                     }
                     std::future::pending().await
                 };
+
                 let told = tokio::select! {
                     told = self.next() => told,
                     () = closed => break StopSignal::HangUp,
@@ -85,6 +86,7 @@ impl Signals {
                 if told != StopSignal::HangUp || cfg!(windows) {
                     break told;
                 }
+
                 reload().await;
                 watched_until = Instant::now() + CLOSES_WITHIN;
             };
@@ -127,10 +129,12 @@ mod tests {
             };
             interrupt();
             assert_eq!(signals.farewell().await, Farewell::Interrupted);
+
             interrupt();
             let _ = tokio::time::timeout(Duration::from_secs(60), pending::<()>()).await;
             return;
         }
+
         let test = "a_second_ctrl_c_does_not_wait_for_a_node_that_takes_long_to_stop";
         let child = alone(":", &format!("signals::tests::{test}"))
             .output()

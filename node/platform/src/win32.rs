@@ -135,6 +135,7 @@ pub fn user_of(process: HANDLE) -> io::Result<String> {
     let mut length = 0;
     let at = buffer.as_mut_ptr().cast::<c_void>();
     let size = size_of_val(&buffer) as u32;
+
     // SAFETY: the buffer is aligned for a `TOKEN_USER` and has this size. After a success it holds
     // one.
     unsafe {
@@ -157,6 +158,7 @@ unsafe fn user(sid: PSID) -> io::Result<String> {
     if sid.is_null() {
         return Err(io::ErrorKind::NotFound.into());
     }
+
     let mut text = null_mut();
     // SAFETY: after a success `text` is a string with a final zero, which is ours to free.
     unsafe {
@@ -199,6 +201,7 @@ impl Descriptor {
         let mut found = null_mut();
         let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
         let none = null_mut::<c_void>();
+
         // SAFETY: the handle is open. The four optional results are null, and `found` outlives the
         // call.
         check_code(unsafe {
@@ -239,6 +242,7 @@ impl Descriptor {
             // An object without a list, as on a FAT disk, is open to all.
             return Ok(vec![(EVERYONE.to_owned(), u32::MAX)]);
         }
+
         // SAFETY: the list and its entries lie within the descriptor. Both types of entry begin
         // alike.
         unsafe {
@@ -277,6 +281,7 @@ impl Descriptor {
         let mut is_present = 0;
         let mut list = null_mut();
         let mut is_default = 0;
+
         // SAFETY: the descriptor is valid, and the three results outlive the call.
         check(unsafe {
             GetSecurityDescriptorDacl(

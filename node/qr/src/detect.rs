@@ -89,9 +89,11 @@ impl Effort {
             })
             .flatten()
         });
+
         if let Some(text) = text {
             return Some(Look::Text(text));
         }
+
         let likeliest = candidates.first()?;
         let sides = likeliest.bl.size + likeliest.tl.size + likeliest.tr.size;
         Some(Look::Unread {
@@ -118,6 +120,7 @@ fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
                 return None;
             }
         }
+
         if top + rows == height {
             return Some(patterns);
         }
@@ -248,6 +251,7 @@ mod tests {
         for (x, y) in (0..third).flat_map(|x| (0..third).map(move |y| (x, y))) {
             code.put_pixel(third + x, third + y, white);
         }
+
         let mut effort = Effort::of_pixels(u64::MAX);
         let Look::Unread { module_pixels } = effort.look(&code) else {
             panic!("the code was read, or its finder patterns were not seen");

@@ -73,6 +73,7 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
             size_bytes: file.len(),
         });
     }
+
     let picture = unless_it_panics(|| decode(file)).unwrap_or(Err(ReadError::NotAPicture))?;
     let width = picture.width();
     let height = picture.height();
@@ -108,6 +109,7 @@ fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
     if !picture.color().has_alpha() {
         return vec![picture.into_luma8()];
     }
+
     let picture = picture.into_luma_alpha8();
     let laid_on = |ground: u32| {
         GrayImage::from_fn(picture.width(), picture.height(), |x, y| {
@@ -193,6 +195,7 @@ impl<'a> Search<'a> {
                     let around = f32::from(*smeared);
                     *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
                 }
+
                 match polarity {
                     Polarity::Picture => self.once(&sharp, scale, polarity),
                     Polarity::Negative => self.once(&negative(&sharp), scale, polarity),
@@ -229,6 +232,7 @@ impl<'a> Search<'a> {
         if too_large || width.min(height) < SIDE_MIN_PIXELS {
             return None;
         }
+
         // `thumbnail` averages whole pixels and needs no extra memory, which matters for large
         // pictures.
         Some(if scale < 1.0 {

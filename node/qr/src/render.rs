@@ -99,6 +99,7 @@ impl Code {
                     (false, false) => ' ',
                 });
             }
+
             drawn.push_str(after);
             drawn.push('\n');
         }
@@ -293,12 +294,14 @@ mod tests {
             let [left, top, width, height] = numbers[..4] else {
                 panic!("{rectangle}");
             };
+
             for (x, y) in
                 (left..left + width).flat_map(|x| (top..top + height).map(move |y| (x, y)))
             {
                 picture.put_pixel(x, y, Luma([0]));
             }
         }
+
         let mut file = Cursor::new(Vec::new());
         picture.write_to(&mut file, ImageFormat::Png).unwrap();
         file.into_inner()

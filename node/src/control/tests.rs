@@ -86,6 +86,7 @@ async fn a_field_is_written_and_status_counts_it() {
             json!({ "written": [{ "path": "contact/me/city", "version": 1 }], "told": [] })
         )
     );
+
     let (status, body) = node.call("GET", "/v1/status", Value::Null).await;
     assert_eq!(
         (status, &body["name"], &body["records"], &body["vault"]),
@@ -121,6 +122,7 @@ async fn a_peer_that_cannot_be_reached_is_shown_with_what_waits_for_it_and_statu
     ];
     let (_, peers) = node.call("GET", "/v1/peers", Value::Null).await;
     assert_eq!(peers["items"][0]["queued"], 3);
+
     let (_, status) = node.call("GET", "/v1/status", Value::Null).await;
     let problem = &status["last_problem"];
     assert_eq!(
@@ -411,6 +413,7 @@ async fn slow_clients_are_cut_off() {
             ..Pace::default()
         },
     );
+
     for beginning in [
         "",
         "GET /v1/st",
@@ -474,6 +477,7 @@ async fn a_connection_beyond_the_cap_is_answered_once_another_has_ended() {
             .0,
         200
     );
+
     first.set_nonblocking(true).unwrap();
     first
         .read_to_end(&mut Vec::new())
@@ -494,6 +498,7 @@ async fn headers_may_come_in_pieces() {
             stream.write_all(piece.as_bytes()).unwrap();
             std::thread::sleep(Duration::from_millis(20));
         }
+
         let mut answer = String::new();
         stream.read_to_string(&mut answer).map(|_| answer)
     });
@@ -507,6 +512,7 @@ async fn a_body_is_taken_up_to_its_cap_and_no_further() {
     let filler = BODY_MAX_BYTES - json!({ "items": [], "x": "" }).to_string().len();
     let full = json!({ "items": [], "x": "y".repeat(filler) }).to_string();
     assert_eq!(full.len(), BODY_MAX_BYTES);
+
     let mut caller = Caller::connect(&node.home.socket()).await;
     let (_, answer) = caller
         .try_call("POST", "/v1/set", full.clone())
@@ -516,6 +522,7 @@ async fn a_body_is_taken_up_to_its_cap_and_no_further() {
         answer["error"]["id"], "node-bad-body",
         "the largest body is read"
     );
+
     let mut stream = silent(&node.home.socket());
     for (path, bytes) in [
         ("/v1/set", BODY_MAX_BYTES + 1),
@@ -549,6 +556,7 @@ async fn headers_are_read_up_to_their_cap_and_no_further() {
         .await
         .unwrap();
     assert_eq!((status, &answer["error"]["id"]), (400, &json!("bad-path")));
+
     let mut stream = silent(&node.home.socket());
     let answer = tokio::task::spawn_blocking(move || {
         let head = format!(
@@ -581,6 +589,7 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
             ..Pace::default()
         },
     );
+
     for (what, most) in [("set", BODY_MAX_BYTES), ("import", file_max_bytes)] {
         let mut stream = silent(&path);
         let answer = tokio::task::spawn_blocking(move || {
@@ -594,6 +603,7 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
                     break;
                 }
             }
+
             let mut answer = String::new();
             let _ = stream.read_to_string(&mut answer);
             answer
@@ -631,6 +641,7 @@ async fn a_file_is_imported_in_pages() {
             .count()
             > 1
     );
+
     let mut caller = Caller::connect(&node.home.socket()).await;
     let (status, answer) = caller
         .try_call("POST", "/v1/import?name=x.vcf", "nothing at all")
@@ -667,6 +678,7 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
         .unwrap()
         .to_owned();
     assert!(lines.contains(&"event: field_changed"), "{text}");
+
     let data: Value = serde_json::from_str(
         lines
             .iter()
@@ -678,6 +690,7 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
         (&data["event"], &data["path"]),
         (&json!("field_changed"), &json!("contact/me/city"))
     );
+
     drop(watching);
     node.call("POST", "/v1/set", city()).await;
     let mut watching = Caller::connect(&node.home.socket())
@@ -689,6 +702,7 @@ async fn a_watcher_hears_what_happens_and_what_it_missed() {
         text.contains("field_changed") && !text.contains(&format!("id: {id}\n")),
         "{text}"
     );
+
     let mut watching = Caller::connect(&node.home.socket())
         .await
         .stream("/v1/watch", Some("earlier.1"))
@@ -704,6 +718,7 @@ async fn watchers_leave_room_for_commands() {
         let mut caller = Caller::connect(&node.home.socket()).await;
         kept.push((caller.stream("/v1/watch", None).await, caller));
     }
+
     let (status, answer) = node.call("GET", "/v1/watch", Value::Null).await;
     assert_eq!(
         (status, &answer["error"]["id"]),
@@ -724,11 +739,13 @@ async fn a_locked_node_answers_status_and_nothing_else_until_it_is_unlocked() {
         "while it is open too"
     );
     assert_eq!(node.call("POST", "/v1/lock", Value::Null).await.0, 200);
+
     let (status, body) = node.call("GET", "/v1/status", Value::Null).await;
     assert_eq!(
         (status, &body["vault"], &body["name"], &body["records"]),
         (200, &json!("sealed"), &json!("alice"), &Value::Null)
     );
+
     let (status, body) = node.call("POST", "/v1/set", city()).await;
     assert_eq!((status, &body["error"]["code"]), (423, &json!("locked")));
     let (status, body) = node
@@ -738,6 +755,7 @@ async fn a_locked_node_answers_status_and_nothing_else_until_it_is_unlocked() {
         (status, &body["error"]["id"]),
         (423, &json!("node-wrong-passphrase"))
     );
+
     let (status, body) = node.call("POST", "/v1/unlock", json!({})).await;
     assert_eq!(
         (status, &body["error"]["id"]),
@@ -777,6 +795,7 @@ async fn a_passphrase_is_changed_whether_the_node_is_locked_or_not() {
         .0,
         200
     );
+
     node.call("POST", "/v1/lock", Value::Null).await;
     assert_eq!(
         node.call(
@@ -818,6 +837,7 @@ async fn a_passphrase_is_changed_whether_the_node_is_locked_or_not() {
         .1,
         json!({ "protection": "none" })
     );
+
     node.call("POST", "/v1/lock", Value::Null).await;
     assert_eq!(node.call("POST", "/v1/unlock", json!({})).await.0, 200);
     let phrase = json!({ "phrase": node.home.phrase, "new": "" });
@@ -832,12 +852,14 @@ async fn what_happened_before_a_lock_is_told_to_nobody_after_it() {
     let node = Running::new(None).await;
     assert_eq!(node.call("POST", "/v1/set", city()).await.0, 200);
     assert_eq!(node.call("POST", "/v1/lock", Value::Null).await.0, 200);
+
     // An id from an earlier process requests all kept events.
     let mut watching = Caller::connect(&node.home.socket())
         .await
         .stream("/v1/watch", Some("x.1"))
         .await;
     assert_eq!(node.call("POST", "/v1/unlock", json!({})).await.0, 200);
+
     let later = json!({ "items": [{ "path": "note/1/text", "text": "later" }] });
     assert_eq!(node.call("POST", "/v1/set", later).await.0, 200);
     let mut heard = String::new();
@@ -852,6 +874,7 @@ async fn doctor_looks_at_each_thing() {
     let node = Running::new(None).await;
     let (status, body) = node.call("GET", "/v1/doctor", Value::Null).await;
     assert_eq!(status, 200);
+
     let checks = body["checks"].as_array().unwrap();
     let names: Vec<_> = checks
         .iter()
@@ -872,6 +895,7 @@ async fn doctor_looks_at_each_thing() {
             "defences"
         ]
     );
+
     for check in checks {
         assert_eq!(
             (&check["ok"], &check["try"]),
@@ -893,6 +917,7 @@ async fn stop_answers_when_all_is_closed_and_leaves_no_socket() {
         .await
         .stream("/v1/watch", None)
         .await;
+
     let (status, body) = timeout(
         PATIENCE,
         call(&home.socket(), "POST", "/v1/stop", Value::Null),
@@ -939,6 +964,7 @@ async fn a_parameter_that_nobody_knows_is_refused_wherever_it_stands() {
         .iter()
         .filter(|(_, ways)| takes_some(ways));
     let mut refused = 0;
+
     for (path, _) in paths.filter(|(path, _)| !path.contains('{')) {
         let (status, body) = node
             .call("GET", &format!("{path}?nonsense=1"), Value::Null)
@@ -965,6 +991,7 @@ async fn a_member_that_nobody_knows_is_refused_wherever_it_stands() {
         .iter()
         .filter(|(_, ways)| takes_json(ways));
     let mut refused = 0;
+
     // An offer's file has its own reader, whose tests cover an unknown member.
     for (path, _) in paths.filter(|(path, _)| *path != "/v1/offers") {
         let path = path

@@ -136,6 +136,7 @@ pub fn command(lang: Lang) -> Command {
             texts(action, &id, messages)
         })
     };
+
     texts(command, "allod", messages)
         .help_template(template)
         .after_help(
@@ -187,6 +188,7 @@ fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
         let names = names_of(verb, all);
         Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
     };
+
     let groups = String::from_iter(groups.iter().map(|(id, verbs)| {
         let group = Command::new("allod")
             .disable_help_subcommand(true)
@@ -222,6 +224,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         if arg.is_hide_set() {
             return arg;
         }
+
         place += 1;
         // The command's own options come first, in their declared order, and the global ones last.
         let order = match arg.get_id().as_str() {
@@ -264,6 +267,7 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     if command.get_name() == "allod" {
         return command;
     }
+
     let after = command
         .get_after_long_help()
         .map(ToString::to_string)
@@ -288,6 +292,7 @@ pub(super) fn man(args: Man) -> Done {
     if let Some(directory) = args.to {
         return pages(&all, &directory, "allod");
     }
+
     let page = match &args.verb {
         None => all,
         Some(verb) => all
@@ -366,6 +371,7 @@ mod tests {
                     let option = arg.get_id().as_str().replace('_', "-");
                     wanted.push((format!("help-{id}-{option}"), format!("help-any-{option}")));
                 }
+
                 lacking.extend(
                     wanted
                         .into_iter()
@@ -388,6 +394,7 @@ mod tests {
         listed.sort_unstable();
         all.sort_unstable();
         assert_eq!(listed, all, "HEADINGS must name each command once");
+
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
             let template = overview(&HEADINGS, &arguments, messages);
@@ -448,6 +455,7 @@ mod tests {
                 Some(name)
             );
         }
+
         for kind in ["company", "vendor"] {
             assert!(
                 grammar()
@@ -476,6 +484,7 @@ mod tests {
         };
         let all = long(Lang::English);
         assert!(names_codes(&all));
+
         for verb in all.get_subcommands() {
             let page = with_exit_codes(verb.clone(), Messages::of(Lang::English));
             assert!(
@@ -484,6 +493,7 @@ mod tests {
                 verb.get_name()
             );
         }
+
         for verb in all
             .get_subcommands()
             .filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name()))

@@ -56,6 +56,7 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
     {
         return Ok(false);
     }
+
     // If the node does not answer this, the command meets the same failure, and reports it.
     let Ok(ShardsJson { shard, shards }) = session.client.call(ListShards::new()).await else {
         return Ok(false);
@@ -63,6 +64,7 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
     if shards.len() == 1 {
         return Ok(false);
     }
+
     if let Some(id) = named
         .iter()
         .find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix)))
@@ -76,6 +78,7 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
         }
         return Ok(false);
     }
+
     if OF_ONE_SHARD.contains(&verb) {
         remark(msg!("shards-only-this", shard, count = shards.len()));
         return Ok(false);

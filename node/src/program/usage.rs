@@ -161,6 +161,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> Message {
         .replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
     let example = allod_cli::notes(verb).example.unwrap_or(help);
+
     msg!(
         "cli-missing",
         what,

@@ -64,12 +64,14 @@ pub fn start_network(
             }
         };
         let may_choose_again = left > 0 && kind == KindWord::Person;
+
         if listens_later {
             let checked = listen
                 .iter()
                 .try_for_each(|address| allod_network::ports::confirm(address));
             checked.map_err(|error| not_listening(error, kind))?;
         }
+
         let config = NetworkConfig {
             listen: if listens_later {
                 Vec::new()
@@ -78,6 +80,7 @@ pub fn start_network(
             },
             ..wanted.clone()
         };
+
         match allod_network::start(config, events.clone()) {
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
@@ -98,6 +101,7 @@ pub fn start_network(
             Err(error) => return Err(not_listening(error, kind)),
         }
     }
+
     Err(NodeRefusal::NetworkFailed {
         why: "no port was free".to_owned(),
     }

@@ -18,6 +18,7 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
     if locked {
         let _ = show(messages.text("run-locked")).await;
     }
+
     let _ = show(messages.text("run-stays")).await;
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;

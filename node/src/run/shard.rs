@@ -86,11 +86,13 @@ impl Takeover {
         {
             return failure;
         }
+
         let mut is_listening = true;
         loop {
             let Some(unconfirmed) = self.shard.unconfirmed_for() else {
                 return self.shard.ended().unwrap_or(Ended::Stopped).into();
             };
+
             // By now another node may serve. Customers who find this one's port open would not look
             // for that one.
             let may_be_replaced = unconfirmed >= Pace::default().takeover;

@@ -59,6 +59,7 @@ impl Storage {
         } else {
             Some(passphrase.key(protection)?)
         };
+
         let Opened {
             vault,
             store,
@@ -69,6 +70,7 @@ impl Storage {
             let dir = dir.to_owned();
             with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
+
         let known = vault
             .as_ref()
             .map(|vault| fingerprint(vault).into())
@@ -84,6 +86,7 @@ impl Storage {
         let under = dir.to_owned();
         let room = DiskWatch::new(move || Space::under(&under));
         let reserve = Reserve::of(dir);
+
         Ok(Self {
             store,
             store_is_new,
@@ -142,6 +145,7 @@ fn open_store(
             Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
         allod_store::open(engine, &store_dir, must_exist)
     };
+
     // Another program may take the space that was released before the store does.
     let open = |must_exist| {
         let again = |fault| {
@@ -156,6 +160,7 @@ fn open_store(
             .or_else(again)
             .map_err(start_failure)
     };
+
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);
         file.recreate_if_removed()?;
@@ -165,12 +170,14 @@ fn open_store(
             store_is_new,
         });
     };
+
     let mut vault = file.open(key)?;
     let store = open(vault.store_created())?;
     if !vault.store_created() {
         vault.set_store_created();
         file.replace(&vault, &mut rng())?;
     }
+
     file.recreate_if_removed()?;
     Ok(Opened {
         vault: Some(vault),

@@ -87,6 +87,7 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
         failure.facts,
         [("process", Fact::Text(std::process::id().to_string()))]
     );
+
     let (status, _) = call(&home.socket(), "GET", "/v1/status", serde_json::Value::Null).await;
     assert_eq!(status, 200, "the first is not disturbed");
     stopped(first).await;
@@ -171,6 +172,7 @@ async fn what_a_killed_daemon_left_behind_is_no_hindrance() {
     fs::write(home.dir().join("lock"), "1\n").unwrap();
     fs::write(home.dir().join("vault.new"), "half a vault").unwrap();
     assert!(home.socket().exists());
+
     let daemon = home.start(&script(), None).await;
     assert_eq!(
         call(&home.socket(), "GET", "/v1/status", serde_json::Value::Null)
@@ -221,6 +223,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
         ..home.parts(&script(), None)
     };
     let key = || Key::Passphrase("open sesame".to_owned().into());
+
     // This also holds at the first start, when there is no store yet.
     for _ in 0..2 {
         let daemon = Daemon::start(locked()).await.unwrap();
@@ -230,6 +233,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
         assert!(!is_locked().await);
         stopped(daemon).await;
     }
+
     // A lost store must not be mistaken for one that never existed.
     fs::remove_dir_all(home.dir().join(init::STORE)).unwrap();
     let daemon = Daemon::start(locked()).await.unwrap();
@@ -298,6 +302,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
         refused(home.parts(&script(), None)).await.id,
         "node-vault-damaged"
     );
+
     fs::write(
         &vault,
         vec![0; usize::try_from(allod_core::limits::VAULT_MAX_BYTES).unwrap() + 1],
@@ -307,6 +312,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
         refused(home.parts(&script(), None)).await.id,
         "node-vault-damaged"
     );
+
     fs::remove_file(&vault).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-no-vault", 7));
@@ -358,6 +364,7 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
             "over-quota",
         ];
         let concerns = concerns.map(|concern| format!("concern-{concern}"));
+
         let ids = NodeRefusal::CASES
             .iter()
             .map(|case| case.0)
@@ -385,6 +392,7 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
         (failure.id, failure.code),
         ("node-backup-no-room", Code::Failed)
     );
+
     let made = daemon.node().backup().await.unwrap();
     assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
     let names = || {
@@ -396,6 +404,7 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
     let with_it_open = names();
     drop(made);
     assert_eq!(names(), with_it_open, "it has no name");
+
     daemon.node().lock().await.unwrap();
     assert_eq!(daemon.node().backup().await.unwrap_err().code, Code::Locked);
     stopped(daemon).await;
@@ -413,6 +422,7 @@ async fn a_node_whose_store_is_gone_from_its_place_stops() {
         .unwrap()
         .unwrap_err();
     assert_eq!((failure.id, failure.code.exit()), ("node-home-moved", 1));
+
     // The shutdown must not have recreated the store.
     assert!(!store.exists());
     fs::rename(&away, &store).unwrap();
@@ -456,6 +466,7 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
             }
         };
         let socket = home.socket();
+
         let stop = async {
             if asked {
                 call(&socket, "POST", "/v1/stop", serde_json::json!({})).await
@@ -468,6 +479,7 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
                 .await
                 .unwrap();
         assert_eq!(ended.unwrap_err().id, "node-stopped-full");
+
         if asked {
             assert!(
                 status != 200 && said["error"]["id"] == "node-stopped-full",
@@ -484,6 +496,7 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     let node = daemon.node();
     node.lock().await.unwrap();
     let typed = |text: &str| Key::Passphrase(text.to_owned().into());
+
     // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the
     // engine would get the old vault.
     let phrase = Key::Phrase(home.phrase.clone().into());
@@ -496,6 +509,7 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
         .map(allod_protocol::model::path::Path::Field)
         .unwrap();
     node.engine.run(command::Remove { path }).await.unwrap();
+
     // The vault is replaced by now.
     node.engine.run(command::Status {}).await.unwrap();
     assert_eq!(
@@ -523,6 +537,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
         timeout(Duration::ZERO, changing).await.is_err(),
         "it takes a while"
     );
+
     let changed = async {
         while node.vault_file.read().unwrap().protection() == ProtectionKind::None {
             sleep(Duration::from_millis(10)).await;
@@ -552,6 +567,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let made = daemon.node().backup().await.unwrap();
     stopped(daemon).await;
     let other = home.dir().with_file_name("restored");
+
     let options = RestoreOptions {
         home: other.clone(),
         engine: allod_store::EngineName::default(),
@@ -566,6 +582,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         Settings::load(&other).unwrap().carries(),
         "what its owner said of hints is forgotten"
     );
+
     fs::remove_dir_all(other.join(init::STORE)).unwrap();
     let mut parts = home.parts(&script(), None);
     parts.home = other;
@@ -609,6 +626,7 @@ async fn doctor_names_a_log_in_which_something_is_missing() {
             .clone()
     };
     assert_eq!(logs().await["ok"], true);
+
     *script.gap.lock().unwrap() = Some("a gap");
     let check = logs().await;
     assert!(

@@ -117,6 +117,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join(FILE);
         assert!(counts_nothing(dir.path()).unwrap());
+
         let commit_count = CommitCount::open(dir.path()).unwrap();
         let begun = fs::read(&path).unwrap();
         for written in (0..=begun.len())
@@ -126,9 +127,11 @@ mod tests {
             fs::write(&path, &written).unwrap();
             assert!(counts_nothing(dir.path()).unwrap(), "{written:?}");
         }
+
         fs::write(&path, &begun).unwrap();
         commit_count.count(1).unwrap();
         assert!(!counts_nothing(dir.path()).unwrap());
+
         // Damage to both slots does not prove that the store was always empty.
         fs::write(&path, vec![7; begun.len()]).unwrap();
         assert!(!counts_nothing(dir.path()).unwrap());

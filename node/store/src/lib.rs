@@ -97,6 +97,7 @@ pub fn open(
         confirm_exists(engine, dir)?;
         return open_engine(engine, dir, must_exist);
     }
+
     let io = |error: io::Error| fault_of(&error);
     allod_platform::home::create_directory(dir).map_err(io)?;
     let held_nothing = commit_count::counts_nothing(dir).map_err(io)? && !ended_cleanly(dir);

@@ -70,6 +70,7 @@ impl RedbStore {
                     detail: "the store has another length than at its end".to_owned(),
                 });
             }
+
             builder.set_check_integrity_on_open(
                 length_bytes > 0 && length_bytes <= CHECKED_AT_OPEN_MAX_BYTES,
             );
@@ -84,6 +85,7 @@ impl RedbStore {
                 matches!(error, DatabaseError::DatabaseAlreadyOpen)
             })
             .map_err(fault_in)?;
+
             if must_exist {
                 db.begin_read()
                     .map_err(fault_in)?
@@ -94,15 +96,18 @@ impl RedbStore {
                 transaction.open_table(ROWS).map_err(fault_in)?;
                 transaction.commit().map_err(fault_in)?;
             }
+
             let commits = commits_in(&db)?;
             if commits < commit_count.at_least() {
                 return Err(StoreFault::Damaged {
                     detail: "the last commits are missing".to_owned(),
                 });
             }
+
             shutdown_mark::remove(dir).map_err(|error| fault_of(&error))?;
             Ok((db, commits))
         })?;
+
         Ok(Self {
             db: RefCell::new(Some(db)),
             rows: RefCell::new(None),
@@ -183,6 +188,7 @@ impl Store for RedbStore {
         if batch.is_empty() {
             return Ok(());
         }
+
         let commits = self.commits + 1;
         // An open read transaction would keep redb from reusing pages.
         self.rows.take();

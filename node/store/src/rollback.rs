@@ -36,6 +36,7 @@ impl Former {
                 paths.push((entry.path(), entry.metadata()?.len()));
             }
         }
+
         let keep = paths.iter().map(|(_, length)| length).sum::<u64>() <= KEPT_MAX_BYTES;
         let mut files = Vec::new();
         for (path, _) in paths {
@@ -48,6 +49,7 @@ impl Former {
             })?;
             files.push((path, content));
         }
+
         Ok(Self {
             dir: dir.to_owned(),
             files: keep.then_some(files),
@@ -68,6 +70,7 @@ impl Former {
                 let _ = fs::remove_file(entry.path());
             }
         }
+
         for (path, content) in files {
             let _ = write_back(path, content);
         }
@@ -87,6 +90,7 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
         }
         Ok(())
     })?;
+
     for from in differing {
         file.write_all_at(
             &content[from..(from + PIECE_BYTES).min(content.len())],
@@ -110,9 +114,11 @@ fn pieces(file: &File, mut take: impl FnMut(&[u8], u64) -> io::Result<()>) -> io
                 Err(error) => return Err(error),
             }
         }
+
         if filled == 0 {
             return Ok(());
         }
+
         take(&piece[..filled], at)?;
         at += filled as u64;
     }
@@ -149,6 +155,7 @@ mod tests {
         for (name, content) in &content {
             fs::write(path(name), content).unwrap();
         }
+
         let former = Former::read(dir.path()).unwrap();
         fs::write(path("db"), [&long[..PIECE_BYTES], &[0; 9]].concat()).unwrap();
         fs::remove_file(path("snap.1")).unwrap();
@@ -170,6 +177,7 @@ mod tests {
             );
             return;
         }
+
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("db");
         File::create(&path)
@@ -182,6 +190,7 @@ mod tests {
             read_bytes() - before > KEPT_MAX_BYTES,
             "what the disk refuses would be known only to sled"
         );
+
         fs::write(&path, "x").unwrap();
         former.restore();
         assert_eq!(fs::read(&path).unwrap(), b"x");

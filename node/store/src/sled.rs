@@ -124,6 +124,7 @@ impl SledStore {
         if unreadable.is_empty() || !is_counted {
             return Ok(None);
         }
+
         if !former.holds_files() {
             let trial = dir.join(TRIAL);
             let tried = copy_without(dir, &unreadable, &trial)
@@ -134,6 +135,7 @@ impl SledStore {
             let removed = home::remove(&trial).map_err(io);
             tried.and(removed)?;
         }
+
         unreadable
             .iter()
             .try_for_each(fs::remove_file)
@@ -200,15 +202,18 @@ impl SledStore {
                     Mark::default()
                 }
             };
+
             if ended.is_some_and(|commits| commits != mark.commits)
                 || commit_count.at_least() > mark.commits
             {
                 return Err(damaged("the last commits are missing"));
             }
+
             db.flush().map_err(|error| fault_in(&error))?;
             Ok((db, data, mark))
         })?;
         let health = Health::default();
+
         let mut store = Self {
             db: Some(db),
             data,
@@ -218,9 +223,11 @@ impl SledStore {
             count: None,
             health,
         };
+
         store
             .health
             .run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
+
         // This also runs after a clean shutdown, since one failed read can make sled skip part of
         // its log.
         if verified == Verified::AtOnce || store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
@@ -228,6 +235,7 @@ impl SledStore {
         } else if ended.is_none() {
             store.count = Some(Count::default());
         }
+
         store
             .health
             .run(|| store.sync_files().map_err(|error| fault_of(&error)))?;
@@ -323,11 +331,13 @@ impl Count {
             } else if Mark::from_bytes(&stored)? != mark {
                 return Err(damaged("the store's mark is an old one"));
             }
+
             if bytes >= PIECE_BYTES {
                 self.last = Some(key.to_vec());
                 return Ok(Counted::SoFar);
             }
         }
+
         if self.content == mark.content {
             Ok(Counted::All)
         } else {
@@ -379,6 +389,7 @@ impl Store for SledStore {
         if batch.is_empty() {
             return Ok(());
         }
+
         let mut mark = Mark {
             commits: self.mark.commits + 1,
             ..self.mark
@@ -390,6 +401,7 @@ impl Store for SledStore {
                 let new = value
                     .map(|value| slices::rows_of(key, value))
                     .unwrap_or_default();
+
                 // This read also bounds memory: sled counts a page against its cache only when it
                 // is read. A million blind writes took 4 GB.
                 let old = read(db, key)?;
@@ -402,6 +414,7 @@ impl Store for SledStore {
                         .iter()
                         .for_each(|(key, head)| content.add(key, head));
                 }
+
                 if let Some(old) = old {
                     // Remove the slices beyond the new ones, and the head if the row is deleted.
                     for number in new.len().saturating_sub(1)..Head::read(&old)?.slices() {
@@ -411,10 +424,12 @@ impl Store for SledStore {
                         writes.remove(key);
                     }
                 }
+
                 for (key, stored) in new {
                     writes.insert(key, stored);
                 }
             }
+
             writes.insert(MARK_KEY, mark.to_bytes());
             db.apply_batch(writes).map_err(|error| fault_in(&error))?;
             db.flush().map_err(|error| fault_in(&error))?;
@@ -515,6 +530,7 @@ fn remove_unfinished_snapshots(dir: &Path) -> io::Result<()> {
     if data.try_lock().is_err() {
         return Ok(());
     }
+
     for entry in fs::read_dir(dir)? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -535,6 +551,7 @@ fn unreadable_snapshots(dir: &Path) -> io::Result<Vec<PathBuf>> {
     if past_the_lock(|| data.try_lock(), |_| true).is_err() {
         return Ok(unreadable);
     }
+
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
         let is_snapshot = entry.file_name().to_string_lossy().starts_with(SNAPSHOT)

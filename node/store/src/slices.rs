@@ -96,6 +96,7 @@ pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
         "a value of {} bytes",
         value.len()
     );
+
     let length_bytes =
         u32::try_from(value.len()).expect("just compared with a length below 32 bits");
     let head = [
@@ -105,6 +106,7 @@ pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
     ]
     .concat();
     let mut rows = vec![(key.to_vec(), head)];
+
     rows.extend(
         value
             .chunks(STORED_MAX_BYTES)
@@ -176,6 +178,7 @@ mod tests {
             read(&rows),
             Err(damaged("a long value has another length than it should"))
         );
+
         rows.remove(&slice_key(KEY, 1));
         assert_eq!(
             read(&rows),

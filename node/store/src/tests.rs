@@ -102,10 +102,12 @@ fn each_engine(test: impl Fn(&mut Subject)) {
         println!("{engine:?}");
         test(&mut Subject::new(engine));
     }
+
     // A shell script starts the server.
     if cfg!(windows) {
         return;
     }
+
     for cache_bytes in [64 << 20, 4 << 10] {
         println!("PostgreSQL with a cache of {cache_bytes} bytes");
         test(&mut Subject::on_postgres(cache_bytes));
@@ -209,6 +211,7 @@ fn where_a_store_must_be_none_is_made() {
             })
         );
         assert!(!gone.exists());
+
         drop(open(engine, &gone, false).unwrap());
         drop(open(engine, &gone, true).unwrap());
         assert_eq!(
@@ -236,6 +239,7 @@ fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something
         let mut store = open(engine, &dir, false).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
+
         // The vault may be an older copy, which does not know that a store exists.
         fs::write(dir.join(file), &left).unwrap();
         for _ in 0..2 {
@@ -262,6 +266,7 @@ fn a_store_that_ended_in_order_is_never_begun_again() {
         let mut store = open(engine, dir.path(), false).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
+
         // Neither the commit count nor an older vault shows that the store ever had content.
         fs::remove_file(dir.path().join("commits")).unwrap();
         let data = dir.path().join(engine.data_file());

@@ -104,6 +104,7 @@ fn talk(answers: &[Answer], line: &str, typed: &[(&str, &str)]) -> Talk {
             next = typed.next();
             continue;
         }
+
         match shown.recv_timeout(PATIENCE) {
             Ok(piece) => bytes.extend(piece),
             Err(mpsc::RecvTimeoutError::Disconnected) => break,
@@ -136,6 +137,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                 {"grant": "g-4ddddddd", "state": "active", "direction": "held"}]}"#,
         ),
     ];
+
     let values =
         r#"[{"path": "contact/me/city", "value": "Paris", "selector": "contact/me/city"}]"#;
     let asked = format!(
@@ -152,6 +154,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
         ("GET", "/v1/rights/r-1/preview"),
         r#"{"touches": [{"kind": "order", "fields": ["iban"]}]}"#,
     );
+
     let cases = [
         Case {
             line: "rights answer r-1 done",
@@ -222,6 +225,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             shown: "Paris",
         },
     ];
+
     for Case {
         line,
         before: mut answers,
@@ -243,17 +247,20 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                 "{line}: {}",
                 talk.screen
             );
+
             // The screen showed what the question is about.
             assert!(
                 talk.screen.contains(shown) && !talk.screen.contains("g-2bbbbbbb"),
                 "{line}: {}",
                 talk.screen
             );
+
             let is_proven = line.starts_with("remove")
                 || talk
                     .screen
                     .contains("calls itself Acme; nobody has checked this");
             assert!(is_proven, "{line}: {}", talk.screen);
+
             // What the peer lends us ends only with the relationship.
             assert_eq!(
                 talk.screen.contains("g-4ddddddd"),
@@ -262,6 +269,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
                 talk.screen
             );
         }
+
         answers.push(answer(order, done));
         let talk = talk(&answers, line, &[(YES_NO, "y")]);
         assert_eq!(
@@ -287,6 +295,7 @@ fn a_breach_is_reported_only_after_a_yes() {
         request.address == "/v1/breaches" && meaning(&request.body)["dry_run"] != true
     };
     let is_sent = |requests: &[Request]| requests.iter().any(is_real);
+
     for (option, status, sent) in [
         ("", 2, false),
         (" --dry-run", 0, false),
@@ -308,6 +317,7 @@ fn a_breach_is_reported_only_after_a_yes() {
             "{option}"
         );
     }
+
     for (typed, status, sent) in [("", 5, false), ("y", 0, true)] {
         let talk = talk(&answers, line, &[(YES_NO, typed)]);
         assert_eq!(
@@ -332,6 +342,7 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
     );
     let order = ("POST", "/v1/asks/a-9k/answer");
     let granted = r#"{"grant": "g-7f1k2m3n", "peer": "acme", "selectors": [], "told": []}"#;
+
     for (optional, lent, shows_it) in [
         ("", r#"["contact/me/city"]"#, false),
         ("y", r#"["contact/me/city","contact/me/street"]"#, true),
@@ -342,6 +353,7 @@ fn what_is_optional_in_an_ask_is_lent_only_to_whoever_says_so() {
             "answer a-9k",
             &typed,
         );
+
         // Who, what, for what and why stand above the first question.
         let above = &talk.screen[..talk.screen.find(YES_NO).unwrap()];
         for said in [
@@ -386,6 +398,7 @@ fn what_a_file_would_change_for_others_is_shown_and_changes_only_after_a_yes() {
         answer(again, &came(changed, "")),
     ];
     let line = format!("import {}", file.display());
+
     for (typed, is_changed) in [("", false), ("y", true)] {
         let talk = talk(&answers, &line, &[(YES_NO, typed)]);
         assert_eq!(
@@ -435,6 +448,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
         "{}",
         refused.screen
     );
+
     let copied = talk(
         &[
             asked,
@@ -536,6 +550,7 @@ fn words_that_nobody_said_are_the_same_are_different() {
         "{}",
         talk.screen
     );
+
     // A peer that is not paired yet cannot be looked up.
     assert!(
         talk.screen
@@ -568,6 +583,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
         "{}",
         talked.screen
     );
+
     let question = talked
         .screen
         .find("This code only works on this computer.")
@@ -577,6 +593,7 @@ fn whoever_cannot_be_reached_chooses_to_be_or_takes_the_code_of_the_other_side()
         "{}",
         talked.screen
     );
+
     let accepted = answer(("POST", "/v1/accept"), over);
     let talked = talk(
         &[status, accepted],
@@ -611,6 +628,7 @@ fn an_invitation_that_was_pasted_with_a_line_break_is_read_whole() {
         order,
         r#"{"id": "v-1", "stage": "ended", "error": {"code": "expired"}}"#,
     );
+
     for (line, typed) in [
         (
             "accept".to_owned(),
@@ -680,6 +698,7 @@ fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_type
         "{said}"
     );
     assert!(!home.exists());
+
     fs::write(&file, "five quiet herons\n").unwrap();
     assert!(init().status.success());
     let talk = talk(

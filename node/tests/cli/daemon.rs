@@ -35,6 +35,7 @@ impl Place {
                 init.arg("--passphrase-file").arg(place.path("passphrase"))
             }
         };
+
         let output = init.output().unwrap();
         assert!(
             output.status.success(),
@@ -79,6 +80,7 @@ impl Place {
         let began = Instant::now();
         let output = command.output().unwrap();
         assert!(began.elapsed() < PATIENCE);
+
         let text = String::from_utf8_lossy(&output.stderr).into_owned();
         let error = text
             .lines()
@@ -139,6 +141,7 @@ impl Running {
         BufReader::new(child.stdout.take().unwrap())
             .read_line(&mut line)
             .unwrap();
+
         let Ok(ready) = serde_json::from_str(&line) else {
             panic!(
                 "it did not start: {:?} {}",
@@ -146,6 +149,7 @@ impl Running {
                 log.join().unwrap()
             )
         };
+
         Self {
             child,
             ready,
@@ -196,11 +200,13 @@ fn the_first_line_says_that_it_is_ready_and_where() {
         node.ready["socket"],
         place.home().join("control.sock").display().to_string()
     );
+
     let listen = node.ready["listen"][0].as_str().unwrap();
     assert!(
         listen.starts_with("/ip4/127.0.0.1/tcp/") && !listen.ends_with("/0"),
         "{listen}"
     );
+
     let status = place.call("GET", "/v1/status", "");
     assert_eq!(status["listen"], node.ready["listen"]);
     assert_eq!(status["process"], node.child.id());
@@ -235,11 +241,13 @@ fn the_network_runs_on_threads_that_give_way_to_the_owners_work() {
     let front = threads(process, "tokio-rt-worker");
     let background = threads(process, "background");
     assert!(!front.is_empty() && !background.is_empty());
+
     let least = background.iter().map(|(niceness, _)| *niceness).min();
     assert!(
         front.iter().all(|(niceness, _)| Some(*niceness) < least),
         "{front:?} {background:?}"
     );
+
     // Nobody dials, so these threads run only if the network uses them.
     let ran = |threads: Vec<(i64, u64)>| threads.iter().map(|(_, ran)| ran).sum::<u64>();
     let before = ran(background);
@@ -259,11 +267,13 @@ fn sigterm_and_stop_end_it_cleanly_and_ctrl_c_is_told_apart() {
         assert_eq!(node.ended().0, Some(code), "{signal}");
         no_socket(&place.home());
     }
+
     let node = place.start();
     assert_eq!(
         place.call("POST", "/v1/stop", ""),
         json!({ "stopped": true })
     );
+
     // The next start comes at once, and waits for the stopping node.
     let next = place.start();
     assert_eq!(node.ended().0, Some(0));
@@ -280,12 +290,14 @@ fn a_killed_node_starts_again_with_all_that_it_acknowledged_and_where_it_was() {
             *listen.get_or_insert_with(|| node.ready["listen"].clone()),
             node.ready["listen"]
         );
+
         for earlier in 0..round {
             assert_eq!(
                 place.value(&format!("note/{earlier}/text")),
                 format!("written in round {earlier}")
             );
         }
+
         place.set(
             &format!("note/{round}/text"),
             &format!("written in round {round}"),
@@ -326,6 +338,7 @@ fn without_a_passphrase_and_a_terminal_it_is_refused_at_once() {
         (output.status.code(), &error["code"]),
         (Some(6), &json!("locked"))
     );
+
     fs::write(place.path("wrong"), "open barley").unwrap();
     let mut command = place.run();
     command.arg("--passphrase-file").arg(place.path("wrong"));
@@ -352,6 +365,7 @@ fn systemd_gives_it_a_passphrase_and_hears_when_it_is_ready_and_when_it_stops() 
         String::from_utf8_lossy(&bytes[..length]).trim().to_owned()
     };
     assert_eq!(hear(), "READY=1");
+
     node.signal("TERM");
     assert_eq!(hear(), "STOPPING=1");
     assert_eq!(node.ended().0, Some(0));
@@ -381,6 +395,7 @@ fn a_damaged_store_is_said_to_be_and_ends_with_7() {
             fs::write(&path, b"this is no store").unwrap();
         }
     }
+
     let (output, error) = place.refused(place.run());
     assert_eq!(
         (output.status.code(), &error["code"]),
@@ -401,6 +416,7 @@ fn keys_are_kept_out_of_the_swap_where_there_is_no_limit_to_that() {
         command.arg("true").status().unwrap().success(),
         "this test must lift the limit on locked memory"
     );
+
     let run = place.run();
     let mut command = Command::new("/bin/sh");
     command
@@ -442,9 +458,11 @@ fn no_core_can_be_written_and_no_log_line_names_what_is_kept() {
         ["0", "0"],
         "{core}"
     );
+
     place.set("note/canary-id/canary-field", "canary-value");
     assert_eq!(place.value("note/canary-id/canary-field"), "canary-value");
     place.call("GET", "/v1/doctor", "");
+
     // A dial of an address that nobody answers at, and one that is no invitation.
     let peers = place.call("GET", "/v1/peers", "");
     assert_eq!(peers["items"], json!([]));
@@ -452,6 +470,7 @@ fn no_core_can_be_written_and_no_log_line_names_what_is_kept() {
     let (code, log) = node.ended();
     assert_eq!(code, Some(0));
     assert!(log.contains("ready"), "{log}");
+
     for word in ["canary", "127.0.0.1", "/home", "tcp/"] {
         assert!(!log.contains(word), "{word} stands in the log:\n{log}");
     }

@@ -34,6 +34,7 @@ fn error_body(failure: &Failure) -> String {
             ((*name).to_owned(), value)
         })
         .collect();
+
     json!({ "error": {
         "code": failure.code.as_str(), "message": message, "try": attempt, "id": failure.id, "facts": facts,
     }})
@@ -67,16 +68,19 @@ fn differ(row: &Row, real: Option<&PathBuf>, json: bool) -> Option<String> {
     if json {
         arguments.push("--json".to_owned());
     }
+
     let mut command = fake.command(&arguments, "en_US.UTF-8");
     let mut home = fake.home().display().to_string();
     if let Some(real) = real {
         command.env("ALLOD_HOME", real);
         home = real.display().to_string();
     }
+
     let output = fake.run(&mut command, &row.stdin);
     let stderr = String::from_utf8(output.stderr)
         .unwrap()
         .replace(&home, "HOME");
+
     // Progress may stand above it; the error is what stands last.
     let lines: Vec<&str> = stderr.lines().collect();
     let (expected, lines_wanted) = if json {
@@ -89,6 +93,7 @@ fn differ(row: &Row, real: Option<&PathBuf>, json: bool) -> Option<String> {
     let seen = lines[lines.len().saturating_sub(lines_wanted)..].join("\n");
     let same =
         seen == expected && output.status.code() == Some(row.exit) && output.stdout.is_empty();
+
     (!same).then(|| {
         let stdout = String::from_utf8_lossy(&output.stdout);
         format!(

@@ -169,11 +169,13 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
             Some(answer) => request.address.clone_from(&answer.address),
             None => told.unexpected.push(request.clone()),
         }
+
         told.requests.push(request);
         heard.notify_all();
         answer
     };
     let mut out = stream;
+
     let Some(answer) = answer else {
         out.write_all(
             b"HTTP/1.1 500 Unexpected\r\ncontent-length: 2\r\nconnection: close\r\n\r\n{}",
@@ -181,11 +183,13 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
         .ok()?;
         return Some(());
     };
+
     if answer.status == NEVER {
         // Until the client goes away.
         let _ = reader.read(&mut [0]);
         return Some(());
     }
+
     let head = if answer.address == "/v1/watch" {
         "HTTP/1.1 200 OK\r\ncontent-type: text/event-stream\r\nconnection: close\r\n\r\n".to_owned()
     } else {
@@ -236,6 +240,7 @@ fn read_request(reader: &mut impl BufRead) -> Option<Request> {
         }
         chunked |= header == "transfer-encoding: chunked";
     }
+
     let mut body = vec![0; length];
     reader.read_exact(&mut body).ok()?;
     if chunked {
@@ -251,6 +256,7 @@ fn read_request(reader: &mut impl BufRead) -> Option<Request> {
             body.extend(piece);
         }
     }
+
     Some(Request {
         method,
         address,
@@ -282,6 +288,7 @@ pub fn words(line: &str) -> Vec<String> {
             }
         }
     }
+
     if begun {
         words.push(word);
     }

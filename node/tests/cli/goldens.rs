@@ -36,6 +36,7 @@ impl Case {
                     .push_str(line),
             }
         }
+
         Self {
             name: path.file_stem().unwrap().to_string_lossy().into_owned(),
             path,
@@ -77,11 +78,13 @@ impl Case {
         for (name, text) in self.all("file") {
             fs::write(fake.folder().join(name), text).unwrap();
         }
+
         let mut command = fake.command(&words(self.get("run").trim_end()), locale);
         for pair in self.get("environment").lines() {
             let (name, value) = pair.split_once('=').unwrap();
             command.env(name, value);
         }
+
         let output = fake.run(&mut command, self.get("stdin").as_bytes());
         let (unexpected, unasked) = fake.loose_ends();
         assert!(
@@ -94,6 +97,7 @@ impl Case {
             "{}: answers that nobody asked for: {unasked:#?}",
             self.name
         );
+
         for (request, body) in self.all("sent") {
             let sent = fake.requests();
             let found = sent
@@ -107,6 +111,7 @@ impl Case {
                 self.name
             );
         }
+
         let home = fake.home().display().to_string();
         let shown = |bytes: &[u8]| {
             String::from_utf8(bytes.to_vec())
@@ -155,6 +160,7 @@ fn each_case_shows_what_its_file_says() {
             }
             seen.insert((*name).to_owned(), english);
         }
+
         if writing {
             write(&mut case, &seen);
         } else {
@@ -191,6 +197,7 @@ fn write(case: &mut Case, seen: &BTreeMap<String, String>) {
             case.sections.push((name, text.clone()));
         }
     }
+
     let text: String = case
         .sections
         .iter()

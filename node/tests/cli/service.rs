@@ -33,6 +33,7 @@ fn a_service_starts_the_node_as_it_was_told_and_ends_it_when_it_is_removed() {
         )
     };
     assert_eq!(run("init --name Ana --passphrase-file words").0, Some(0));
+
     for (line, expected) in [
         (
             "service install --passphrase-file words --json",

@@ -55,6 +55,7 @@ fn an_invitation_is_withdrawn(signal: &str, exit: i32) {
             &json!({ "id": "v-1", "stage": "ended" }),
         ),
     ]);
+
     let mut child = fake
         .command(&arguments("invite --yes --json"), "C")
         .spawn()
@@ -62,11 +63,13 @@ fn an_invitation_is_withdrawn(signal: &str, exit: i32) {
     let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
     let first: Value = serde_json::from_str(&lines.next().unwrap().unwrap()).unwrap();
     assert_eq!(first["invitation"], "ALLOD:AAAA");
+
     // The command waits for the other side by now, or will.
     fake.await_request("GET", "/v1/pairings/v-1?seen=open");
     send_signal(signal, child.id());
     let status = child.wait().unwrap();
     assert_eq!(status.code(), Some(exit), "{signal}");
+
     let last = fake.requests().pop().unwrap();
     assert_eq!(
         (last.address.as_str(), last.body.as_str()),
@@ -188,6 +191,7 @@ fn a_file_that_does_not_read_to_its_end_is_named_and_no_fault_of_the_node() {
         ..answer("POST", "/v1/import?name=mem", &json!({ "error": {} }))
     };
     let fake = Fake::answering([refused]);
+
     // A file that opens and whose first byte is an error.
     let output = fake.run(
         &mut fake.command(&arguments("import /proc/self/mem"), "C"),
@@ -215,6 +219,7 @@ fn a_file_of_everything_is_whole_and_its_owners_alone() {
         String::from_utf8_lossy(&output.stdout),
         "2 records written to all.json.\n"
     );
+
     let path = fake.folder().join("all.json");
     let written: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     assert_eq!(written["records"][1]["record"], "contact/you");
@@ -241,6 +246,7 @@ fn a_file_of_everything_is_on_the_disk_before_it_takes_its_name() {
                 .filter_map(|(name, value)| Some((name, value?))),
         )
         .current_dir(fake.folder());
+
     command.args([
         "-f",
         "-qq",
@@ -251,12 +257,14 @@ fn a_file_of_everything_is_on_the_disk_before_it_takes_its_name() {
         "-o",
         "trace",
     ]);
+
     let output = command
         .arg(plain.get_program())
         .args(plain.get_args())
         .output()
         .unwrap();
     assert!(output.status.success(), "{output:?}");
+
     let trace = std::fs::read_to_string(fake.folder().join("trace")).unwrap();
     let calls: Vec<&str> = trace.lines().collect();
     let named = calls
@@ -324,6 +332,7 @@ fn completions_and_manual_pages_are_made_for_all() {
             "{shell}"
         );
     }
+
     let output = fake.run(&mut fake.command(&arguments("man revoke"), "C"), b"");
     assert!(String::from_utf8_lossy(&output.stdout).contains(".TH"));
     std::fs::create_dir(fake.folder().join("pages")).unwrap();

@@ -88,6 +88,7 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
         uid.given.as_deref(),
         Some("uid:c81f0a37-5e92-4d6b-8a44-19b3d7e0f2a5")
     );
+
     let written_otherwise =
         identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
     assert_eq!(written_otherwise.given, None);
@@ -97,6 +98,7 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
             .all(|likely| written_otherwise.likely.contains(likely)),
         "{uid:?} {written_otherwise:?}"
     );
+
     // The same name alone does not identify a person.
     let ana = identity("FN:Ana\nNOTE:a");
     let other = identity("FN:Ana\nNOTE:b");
@@ -151,6 +153,7 @@ fn a_day_without_a_year_has_none() {
         holds(&imported.records[0], &[("birthday_text", Text, text)]);
         assert_eq!(found(&imported.records[0], "birthday"), None);
     }
+
     let with_year = cards(card("FN:Ida\nBDAY;X-APPLE-OMIT-YEAR=1604:1984-02-29").as_bytes());
     holds(&with_year.records[0], &[("birthday", Date, "1984-02-29")]);
 }
@@ -305,6 +308,7 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let identity = |text: &str| items(text, "login").records.remove(0).identity;
     let long = identity(r#"{"id":2048123456789012300,"id_str":"2048123456789012305","name":"a"}"#);
     assert_eq!(long.given.as_deref(), Some("uid:2048123456789012305"));
+
     // Another service counts from 1 too.
     let short = identity(r#"{"id":1,"name":"Library"}"#);
     let other = identity(r#"{"id":1,"name":"Railway"}"#);
@@ -316,6 +320,7 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
         short,
         identity(r#"{"name":"Library","id":1,"password":"new"}"#)
     );
+
     let text = r#"[{"x":1},{"x":1},{"x":2}]"#;
     let mut likely: Vec<_> = items(text, "stamp")
         .records

@@ -85,6 +85,7 @@ fn a_quotation_mark_that_never_closes_costs_one_row() {
         skips(&imported),
         ["line 2: a quotation mark opens here and is never closed"]
     );
+
     let notes: Vec<_> = imported
         .records
         .iter()
@@ -148,6 +149,7 @@ fn a_table_of_contacts_is_named_like_their_cards() {
         paths(&imported),
         ["contact/ana-silva", "contact/ana-silva-2"]
     );
+
     holds(
         &imported.records[0],
         &[("email", Text, "a@x.y"), ("shoe_size", Text, "38")],
@@ -212,6 +214,7 @@ fn a_photo_is_kept_unless_it_is_too_large() {
     };
     let small = card(200_000);
     let large = card(300_000);
+
     holds(
         &small.records[0],
         &[
@@ -246,6 +249,7 @@ fn encodings_of_whole_files() {
             (vec!["contact/zoé".to_owned()], vec![])
         );
     }
+
     let latin_1 = cards(
         b"BEGIN:VCARD\r\nVERSION:2.1\r\nN;CHARSET=ISO-8859-1:M\xFCller;J\xF6rg\r\nEND:VCARD\r\n",
     );
@@ -277,6 +281,7 @@ fn json_keeps_every_digit() {
 {"big":1}"#;
     let imported = import::read(text, Hints::of("x.ndjson", None, Some(&kind("stamp")))).unwrap();
     assert_eq!(imported.records.len(), 2, "one object a line");
+
     holds(
         &imported.records[0],
         &[
@@ -313,6 +318,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
             looks_like: LooksLike::Picture
         }
     );
+
     for (bytes, format, looks) in [
         (&b"hello"[..], Format::VCard, LooksLike::NoCards),
         (b"BEGIN:VCARD\nFN:x", Format::VCard, LooksLike::CutCards),
@@ -344,6 +350,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
         refused(br#"{"allod":2,"records":[]}"#, "", None),
         ImportError::NewerExport { .. }
     ));
+
     let table = import::read(b"a;b\n1;2\n", Hints::of("x.csv", None, None));
     assert_eq!(
         table,
@@ -351,6 +358,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
             format: Format::Csv
         })
     );
+
     let json = import::read(b"{\"a\":1}", Hints::of("x.json", None, None));
     assert_eq!(
         json,
@@ -381,6 +389,7 @@ fn broken_json_is_told_by_what_is_wrong_where() {
         };
         assert_eq!((line, fault), (at_line, as_told), "{text}");
     }
+
     let deep = format!("{}{}", "[".repeat(300), "]".repeat(300));
     let refused = import::read(
         deep.as_bytes(),
@@ -588,10 +597,12 @@ fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), Tes
         &imported,
         &import::read(bytes, Hints::of("", format, Some(kind)))
     );
+
     let Ok(imported) = imported else {
         return Ok(());
     };
     prop_assert!(!imported.records.is_empty());
+
     let mut seen = HashSet::new();
     for record in &imported.records {
         prop_assert!(
@@ -599,6 +610,7 @@ fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), Tes
             "{} twice",
             record.record
         );
+
         let names: HashSet<_> = record
             .fields
             .iter()
@@ -606,6 +618,7 @@ fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), Tes
             .collect();
         prop_assert_eq!(names.len(), record.fields.len(), "a field twice");
         prop_assert!(!names.contains("id"));
+
         for (_, value) in &record.fields {
             prop_assert!(value.clone().checked().is_ok());
         }

@@ -75,6 +75,7 @@ fn what_the_file_proves_comes_in_without_a_question() {
         assert_eq!(rows(&table, "", fields), expected);
         assert_eq!(said(&read(&table, "").unwrap()), [""; 0], "{table}");
     }
+
     let two_days = rows(
         &case("no-header-two-days"),
         "kind = 'transaction'",
@@ -137,6 +138,7 @@ fn a_column_of_directions_is_known_by_its_values() {
         );
         assert_eq!(rows(&table, "", "amount"), "9|-3.1", "{out}");
     }
+
     let cleared = "Date;Description;Amount;X\n2026-03-14;Tea;-3,10;C\n2026-03-15;Bus;-2,00;C\n";
     assert_eq!(rows(cleared, "", "amount"), "-3.1|-2");
     let reversed = "Date;Description;Debit;Credit\n2026-03-14;Tea;3,10;\n2026-03-15;Bus;2,00;\n2026-03-16;Tea;-3,10;\n";
@@ -167,6 +169,7 @@ fn a_currency_is_kept_and_a_shared_sign_stays_a_sign() {
             format!("-3.1 {currency}")
         );
     }
+
     let foreign = "Date;Description;Amount (EUR);Currency\n2026-03-14;Tea;-3,10;USD\n";
     assert_eq!(rows(foreign, "", "currency local_currency"), "EUR USD");
 }
@@ -196,6 +199,7 @@ fn days_are_read_as_banks_write_them() {
             "{day}"
         );
     }
+
     let pending = read(
         "Date;Description;Amount\nPending;Bus;-2,00\n;Lost;-1,00\n2026-03-14;Tea;-3,10\n",
         "",
@@ -240,6 +244,7 @@ fn a_map_can_say_all_of_it() {
             .unsure
             .contains(&Topic::Date)
     );
+
     for wrong in [
         "currency = 'money'",
         "separator = 'é'",
@@ -322,6 +327,7 @@ fn an_answer_for_a_table_without_a_header_does_not_serve_another_bank() {
         ),
         ["-4", "-1"]
     );
+
     for other in [
         "14.04.2026;Pie;-91,00;-4,00\n15.04.2026;Jam;-92,00;-1,00\n",
         "14.04.2026;Pie;4,00;91,00\n15.04.2026;Jam;1,00;92,00\n",

@@ -254,6 +254,7 @@ fn lines_that_are_no_rows_are_named_and_the_others_come_in() {
             "{table}"
         );
     }
+
     let both = payments(
         "date;description;amount\n2017-06-01;Tea;-2.50\n\nBuchungstag;Betrag;Text\n01.07.2017;-2,60;Tee\n",
     );
@@ -275,11 +276,13 @@ fn a_header_stands_below_any_number_of_lines() {
         column(&imported, "date value_date amount currency"),
         ["2019-01-02 2019-01-03 -35 EUR"]
     );
+
     let lines: Vec<_> = [1, 3, 4, 5]
         .iter()
         .map(|line| format!("line {line}: this is above the column names"))
         .collect();
     assert_eq!(said(&imported), lines);
+
     let french = payments(
         "Compte : FR76 1234;;\nDevise : EUR;;\n\nDate;Libellé;Montant\n21/03/2016;Café;-1,99\n",
     );
@@ -305,6 +308,7 @@ fn units_below_a_header_are_no_reading() {
         said(&imported),
         ["line 2: this gives the units for the columns"]
     );
+
     let french = read(
         "Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(),
         "consumption",
@@ -325,6 +329,7 @@ fn missing_last_cells_are_empty_ones() {
         (column(&imported, "given_name"), said(&imported)),
         (vec!["Pia".into(), "Rolf".into(), "Tove".into()], vec![])
     );
+
     let cut = payments("date;amount;note\n2026-01-01;-1,50;a\n2026-01-02;2\n");
     assert_eq!(column(&cut, "amount"), ["-1.5", "2"]);
     assert_eq!(
@@ -405,6 +410,7 @@ fn an_identifier_says_which_payment_it_is_whatever_else_changes() {
         booked.records[0].identity.given,
         booked.records[1].identity.given
     );
+
     let shared = payments(
         "Reference de l'operation;Date;Libelle;Montant\nA7;21/03/2016;Eau;-9\nA7;21/04/2016;Eau;-9\n",
     );
@@ -415,6 +421,7 @@ fn an_identifier_says_which_payment_it_is_whatever_else_changes() {
             .all(|record| record.identity.given.is_none()),
         "several payments share it"
     );
+
     let fee = |account: &str| {
         payments(&format!(
             "Konto;Datum;Text;Betrag\n{account};01.03.2024;Kontoführung;-4,90\n"
@@ -440,6 +447,7 @@ fn a_column_says_whom_each_row_is_about() {
             },
         )
     };
+
     let told: Vec<_> = about("customer")
         .unwrap()
         .records
@@ -492,6 +500,7 @@ fn tables_of_many_banks_come_in_whole() {
             "{name}: {:?}",
             said(&imported)
         );
+
         if word == "transaction" {
             let amount = |record: &ImportItem| value(record, "amount").parse::<f64>().is_ok();
             assert!(
@@ -578,6 +587,7 @@ fn damaged_samples_are_named_by_line() {
         SAMPLES.len() + 4,
         "a sample without a test"
     );
+
     let hives = read(&sample("broken-widths.tsv"), "measurement");
     let said = said(&hives);
     for line in ["line 3: this has 5 cells", "line 6: this has 3 cells"] {
@@ -586,6 +596,7 @@ fn damaged_samples_are_named_by_line() {
             "{line}: {said:?}"
         );
     }
+
     let remarks = read(&sample("remarks.csv"), "measurement");
     assert_eq!(
         remarks.records.len() + remarks.skipped.len(),
@@ -593,6 +604,7 @@ fn damaged_samples_are_named_by_line() {
         "{:?}",
         remarks.skipped
     );
+
     for (name, word) in [
         ("no-header-latin1.tsv", "measurement"),
         ("broken-quotes.csv", "measurement"),

@@ -242,6 +242,7 @@ fn events_are_watched_as_they_happen() {
     let (alice, mut shop, names) = alice_and_shop(&world);
     let mut watching = shop.begins("watch --json");
     let mut waits = alice.begins("watch --json");
+
     // A watcher gets only later events, so its first event shows that it has started.
     let mut ticks = 0..;
     let first = eventually("it watches", 20, || {
@@ -249,6 +250,7 @@ fn events_are_watched_as_they_happen() {
         waits.line_now()
     });
     assert!(first.contains("field_changed"), "{first}");
+
     eventually("the shop watches", 20, || {
         shop.does(&format!("set note/tick/count={}", ticks.next().unwrap()));
         watching.line_now()
@@ -259,6 +261,7 @@ fn events_are_watched_as_they_happen() {
         granted.contains(&given) && granted.contains("contact/me/city"),
         "{granted}"
     );
+
     alice.does(&format!("revoke {given}"));
     watching.line_with("\"revoked\"");
     shop.does(&format!(
@@ -268,10 +271,12 @@ fn events_are_watched_as_they_happen() {
     waits.line_with("\"asked\"");
     watching.signal("INT");
     assert_eq!(watching.end().0, 130);
+
     shop.stop();
     waits.line_with("\"peer_offline\"");
     shop.start();
     waits.line_with("\"peer_online\"");
+
     // One that waits for an event ends with it.
     let mut until = alice.begins("watch --until revoked --json");
     alice.does("grant shop contact/me/city --purpose care --yes");
@@ -299,10 +304,12 @@ fn people_are_told_in_their_language() {
         "access contact/me/city",
         "doctor",
     ];
+
     for line in lines {
         let english = alice.types(line).good().said();
         let french = alice.types(&format!("{line} --lang fr")).good().said();
         assert_ne!(english, french, "{line}");
+
         let locale = Outcome::of(
             alice
                 .command(&line.split(' ').collect::<Vec<_>>())
@@ -314,6 +321,7 @@ fn people_are_told_in_their_language() {
             without_times(&french),
             "{line}"
         );
+
         // JSON is the same in each.
         if line != "status" && line != "doctor" && line != "peers" {
             let json = |lang: &str| {
@@ -348,6 +356,7 @@ fn people_are_told_in_their_language() {
             .said()
             .contains("(not checked)")
     );
+
     // The revocation's output says what revoking cannot do.
     let taken = alice.types(&format!("revoke {grant}")).good().said();
     assert!(taken.contains("may remember"), "{taken}");
@@ -392,6 +401,7 @@ fn the_control_socket_refuses_what_it_should() {
             "usage",
         ),
     ];
+
     for (method, path, body, status, code) in rows {
         let response = request(&alice, method, path, &body);
         assert_eq!(response.status, status, "{method} {path}: {response:?}");
@@ -402,6 +412,7 @@ fn the_control_socket_refuses_what_it_should() {
             "{error}"
         );
     }
+
     // The node hangs up before this request is finished, so the write may fail.
     let mut large = connect(&alice);
     let headers = "host: allod\r\nconnection: close\r\ncontent-type: application/json\r\ncontent-length: 2000000";
@@ -421,6 +432,7 @@ fn the_control_socket_refuses_what_it_should() {
         error["message"].is_string() && error["try"].is_string(),
         "{error}"
     );
+
     // A caller that sends its request a little at a time is cut off, and others are served
     // meanwhile.
     let mut slow = connect(&alice);
@@ -430,9 +442,11 @@ fn the_control_socket_refuses_what_it_should() {
     .unwrap();
     let began = Instant::now();
     assert_eq!(alice.does("status")["name"], "alice");
+
     let cut = answer(&mut slow);
     assert!(cut.status == 408 || cut.status == 400, "{cut:?}");
     assert!(began.elapsed() < Duration::from_secs(30));
+
     // Many callers at once are all served.
     let threads: Vec<_> = (0..24)
         .map(|i| {
@@ -457,6 +471,7 @@ fn ids_are_whole_and_any_unambiguous_beginning_is_taken() {
         .collect();
     let id = &ids[0];
     assert_eq!(id.len(), "g-".len() + 26, "{id}");
+
     let unique = (3..=id.len())
         .map(|length| &id[..length])
         .find(|part| ids.iter().filter(|id| id.starts_with(*part)).count() == 1);
@@ -485,6 +500,7 @@ fn help_completions_and_manual_are_there_without_a_home() {
         let outcome = nobody.types(line);
         assert!(outcome.exit == 0 && outcome.stdout.len() > 5, "{outcome}");
     }
+
     let help = nobody.types("--help").said();
     assert!(help.contains("Unknown codes mean failure"), "{help}");
     assert!(
@@ -495,6 +511,7 @@ fn help_completions_and_manual_are_there_without_a_home() {
             .contains("history"),
         "set warns of the shell’s history"
     );
+
     let wrong = nobody.types("stauts");
     assert_eq!(wrong.exit, 2);
     assert!(wrong.stderr.contains("status"), "{wrong}");

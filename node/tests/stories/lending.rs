@@ -24,6 +24,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_named() {
         .unwrap()
         .to_owned();
     let alike = alice.does(&format!("asks show {ask}"))["alike"].clone();
+
     let found: Vec<_> = alike
         .as_array()
         .unwrap()
@@ -98,6 +99,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
     let (alice, shop, names) = alice_and_shop(&world);
     let grant = lent(&alice.does("grant shop contact/me/city --purpose care --until 12s --yes"));
     shop.awaits("contact/me/city", &names.inviter, "Paris");
+
     // The read is reported first.
     thread::sleep(Duration::from_secs(3));
     let before = [&alice, &shop].map(wakings);
@@ -110,6 +112,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
             node.name
         );
     }
+
     let shown = format!("grants show {grant}");
     until("the shop says that it dropped it", 30, || {
         alice.does(&shown)["purge"] == "confirmed"
@@ -142,12 +145,14 @@ fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
         (&"42".into(), &"decimal".into(), &"shop".into())
     );
     assert_eq!(field["grant"], back.as_str());
+
     for key in ["source", "at"] {
         assert!(
             field[key].as_str().is_some_and(|text| !text.is_empty()),
             "{field}"
         );
     }
+
     for (node, peer) in [(&alice, "shop"), (&shop, names.inviter.as_str())] {
         let both = node.items(&format!("access {peer}"));
         let mut ways: Vec<_> = both
@@ -156,6 +161,7 @@ fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
             .collect();
         ways.sort_unstable();
         assert_eq!(ways, ["given", "held"], "{both:?}");
+
         let ids: Vec<_> = both
             .iter()
             .map(|grant| grant["grant"].as_str().unwrap())
@@ -246,6 +252,7 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
         alice.does(&format!("accept {invitation} --yes"))["account"],
         "ana@example.org"
     );
+
     inviting.next_json();
     alice.does("set contact/me/city=Paris contact/me/email=ana@example.org");
     alice.does("grant shop contact/me/city --purpose delivery --yes");
@@ -259,6 +266,7 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
         alice.items("used").len() == 3
     });
     assert_eq!(alice.items("access contact/me/city")[0]["uses"], 2);
+
     let used = alice.items("used");
     for (path, reason) in [
         ("contact/me/city", "order 7"),

@@ -86,6 +86,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
             "date",
         ),
     ];
+
     for (set, path, value, kind) in rows {
         alice.does(&format!("set '{set}'"));
         let field = field(&alice, path);
@@ -95,6 +96,7 @@ fn a_value_has_the_type_that_was_said_or_known_and_never_a_guess() {
             "{set}: {field}"
         );
     }
+
     // A field's present type stays.
     alice.does("set thing/a/int=43");
     assert_eq!(field(&alice, "thing/a/int")["value"], 43);
@@ -125,6 +127,7 @@ fn values_come_from_stdin_and_from_files() {
         .types_with("set contact/me/note", "two\nlines\n")
         .good();
     assert_eq!(alice.get("contact/me/note"), "two\nlines");
+
     alice
         .types_with("set contact/me/name contact/me/city", "Ana\nParis\n")
         .good();
@@ -132,6 +135,7 @@ fn values_come_from_stdin_and_from_files() {
         (alice.get("contact/me/name"), alice.get("contact/me/city")),
         ("Ana".into(), "Paris".into())
     );
+
     let file = world.place().join("scan.bin");
     fs::write(&file, [0, 255, 1, 2]).unwrap();
     alice.does(&format!("set document/d/scan:bytes=@{}", file.display()));
@@ -151,6 +155,7 @@ fn all_of_a_set_is_written_or_nothing() {
         "invalid"
     );
     assert_eq!(alice.refused("get contact/me/city").exit, 4);
+
     let written = alice.does("set contact/me/city=Paris contact/me/name=Ana");
     assert_eq!(
         written["written"].as_array().map(Vec::len),
@@ -167,6 +172,7 @@ fn history_keeps_every_version_and_removal_ends_it() {
     for city in ["Paris", "Lyon", "Nice"] {
         alice.does(&format!("set contact/me/city={city}"));
     }
+
     let history = alice.items("history contact/me/city");
     let mut seen: Vec<_> = history
         .iter()
@@ -190,9 +196,11 @@ fn history_keeps_every_version_and_removal_ends_it() {
     assert_eq!(alice.does("remove contact/me/city --yes")["removed"], 1);
     assert_eq!(alice.refused("history contact/me/city").exit, 4);
     assert_eq!(alice.refused("remove contact/me/city --yes").exit, 4);
+
     alice.does("set contact/me/a=1 contact/me/b=2 contact/you/a=3");
     assert_eq!(alice.does("remove contact/me --yes")["removed"], 2);
     assert_eq!(alice.items("list contact").len(), 1);
+
     let cards = world.place().join("phone.vcf");
     fs::write(&cards, "BEGIN:VCARD\nFN:Ana\nEND:VCARD\n").unwrap();
     alice.does(&format!("import {}", cards.display()));
@@ -217,6 +225,7 @@ fn samples() -> Vec<(PathBuf, &'static str)> {
             samples.push((file.unwrap().path(), kind));
         }
     }
+
     // Tables without titles: a person names their columns.
     samples.retain(|(file, _)| {
         !["no-header-latin1.tsv", "broken-quotes.csv"]
@@ -248,6 +257,7 @@ fn every_sample_file_comes_in_and_coming_again_changes_nothing() {
             (Some(records), Some(0)),
             "{line}: {first}"
         );
+
         let counts = (
             again["records"].as_u64(),
             again["new"].as_u64(),
@@ -259,6 +269,7 @@ fn every_sample_file_comes_in_and_coming_again_changes_nothing() {
             (Some(records), Some(0), Some(0), Some(records)),
             "{line}: {again}"
         );
+
         for skipped in first["skipped"].as_array().expect("a list") {
             assert!(
                 skipped["where"].is_string() && skipped["why"].is_string(),
@@ -276,6 +287,7 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
     for (file, options) in samples() {
         alice.does(&format!("import {} {options}", file.display()));
     }
+
     alice.does(
         "set thing/a/int:integer=42 thing/a/day:date=2026-02-28 'thing/a/list:list=[1,true]' thing/a/raw:bytes=AAEC",
     );
@@ -283,6 +295,7 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
     alice.does(&format!("export --to {}", file.display()));
     let refused = alice.refused(&format!("export --to {}", file.display()));
     assert_eq!((refused.exit, refused.code.as_str()), (1, "already_exists"));
+
     let came = other.does(&format!("import {}", file.display()));
     assert_eq!(came["skipped"], json!([]), "{came}");
     let everything = |node: &Node| {
@@ -294,12 +307,14 @@ fn an_export_comes_in_again_at_another_node_with_every_value() {
         records
     };
     assert_eq!(everything(&alice), everything(&other));
+
     let again = other.does(&format!("import {}", file.display()));
     assert_eq!(
         (&again["new"], &again["changed"]),
         (&json!(0), &json!(0)),
         "{again}"
     );
+
     // One kind alone.
     let part: Value =
         serde_json::from_slice(&alice.types("export --kind thing").good().stdout).unwrap();
@@ -351,6 +366,7 @@ fn files_that_cannot_be_read_are_refused_in_plain_words() {
             "",
         ),
     ];
+
     for (file, options) in &rows {
         let refused = alice.refused(&format!("import {file} {options}"));
         assert_eq!(refused.exit, 1, "{file}: {refused:?}");
@@ -361,6 +377,7 @@ fn files_that_cannot_be_read_are_refused_in_plain_words() {
         assert!(!refused.message.contains("panicked"), "{refused:?}");
     }
     assert_eq!(alice.refused("import nowhere.vcf").exit, 4);
+
     // One bad part of a good file is named, and --strict makes it a failure that writes nothing.
     let half = write(
         "half.csv",
@@ -450,6 +467,7 @@ fn a_listing_has_pages() {
         let page = alice.does(&format!("list thing --limit 10{after}"));
         let items = page["items"].as_array().unwrap().clone();
         assert!(items.len() <= 10);
+
         seen.extend(
             items
                 .iter()
@@ -460,6 +478,7 @@ fn a_listing_has_pages() {
             None => break,
         }
     }
+
     let mut sorted = seen.clone();
     sorted.sort();
     sorted.dedup();
@@ -483,6 +502,7 @@ fn records_survive_a_kill_after_each_answer(engine: Engine) {
         }
         assert_eq!(alice.get("thing/last/a"), format!("value-{round}").as_str());
     }
+
     let file = root().join("tests/samples/vcard/v40-two-cards.vcf");
     let came = alice.does(&format!("import {}", file.display()));
     alice.crash();

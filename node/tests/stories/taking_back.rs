@@ -22,6 +22,7 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
         (&"awaited".into(), &"queued".into()),
         "{taken}"
     );
+
     alice.start();
     let shown = alice.does(&format!("grants show {grant}"));
     assert_eq!(
@@ -29,10 +30,12 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
         (&"revoked".into(), &"awaited".into()),
         "{shown}"
     );
+
     alice.does("set contact/me/city=Lyon");
     shop.start();
     let refused = shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
     assert_eq!(refused.exit, 5);
+
     until("the purge is confirmed", 20, || {
         alice.does(&format!("grants show {grant}"))["purge"] == "confirmed"
     });
@@ -43,6 +46,7 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
             "{check}"
         );
     }
+
     // Revoking again is a conflict, and a new grant has another id.
     let again = alice.refused(&format!("revoke {grant}"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
@@ -60,6 +64,7 @@ fn all_that_a_peer_holds_is_taken_back() {
             "grant shop contact/me/{field} --purpose care --yes"
         ));
     }
+
     shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
     assert_eq!(alice.refused("revoke shop").exit, 2);
     let taken = alice.does("revoke shop --yes");
@@ -68,6 +73,7 @@ fn all_that_a_peer_holds_is_taken_back() {
         Some(3),
         "{taken}"
     );
+
     for field in ["city", "email", "street"] {
         shop.awaits_refusal(&format!("contact/me/{field}"), &names.inviter, "revoked");
     }
@@ -89,6 +95,7 @@ fn an_answer_in_part_lends_that_part() {
     );
     let asked = shop.does(&line);
     assert_eq!(asked["state"], "sent", "{asked}");
+
     let ask = eventually("the ask arrives", 20, || {
         alice.items("asks --in").first().cloned()
     });
@@ -96,12 +103,14 @@ fn an_answer_in_part_lends_that_part() {
         (&ask["state"], &ask["reason"], &ask["purpose"]),
         (&"open".into(), &"order 7".into(), &"DeliveryOfGoods".into())
     );
+
     let id = ask["ask"].as_str().unwrap();
     let shown = alice.does(&format!("asks show {id}"));
     assert!(
         shown.to_string().contains("3 rue des Lilas"),
         "the values that would leave are shown: {shown}"
     );
+
     // An answer cannot lend what was not asked for. It may leave out required fields, since the
     // person decides.
     assert_eq!(
@@ -112,6 +121,7 @@ fn an_answer_in_part_lends_that_part() {
             .exit,
         2
     );
+
     let given = alice.does(&format!(
         "answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"
     ));
@@ -120,6 +130,7 @@ fn an_answer_in_part_lends_that_part() {
         Some(2),
         "{given}"
     );
+
     shop.awaits("contact/me/street", &names.inviter, "3 rue des Lilas");
     assert_eq!(
         shop.reads("contact/me/email", &names.inviter)
@@ -127,10 +138,12 @@ fn an_answer_in_part_lends_that_part() {
             .code,
         "no_grant"
     );
+
     until("the vendor sees a part", 20, || {
         shop.items("asks --out")[0]["state"] == "partly"
     });
     assert_eq!(shop.items("asks --out")[0]["grant"], given["grant"]);
+
     let again = alice.refused(&format!("answer {id} --yes"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
     // A partial answer ends the whole ask, so the asker cannot withdraw it.
@@ -161,6 +174,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
         line.is_some_and(|line| line.ends_with("(no value yet)")),
         "{shown}"
     );
+
     let refused = alice.refused(&format!("answer {id} --yes"));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
@@ -171,6 +185,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
         refused.message.contains("contact/me/nothing"),
         "{refused:?}"
     );
+
     // The command that the error suggests works.
     let given = alice.does(&format!(
         "{} --yes",
@@ -199,6 +214,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     let gone = alice.does("forget shop --yes");
     assert_eq!(gone["peer"], "shop", "{gone}");
     assert_eq!(gone["revoked"], serde_json::json!([grant]), "{gone}");
+
     until("the shop is refused", 20, || {
         shop.reads("contact/me/city", from).is_err()
     });
@@ -211,6 +227,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
             .exit,
         0
     );
+
     until("both sides know", 20, || {
         let states = |node: &allod_harness::Node| {
             node.items("peers")
@@ -220,6 +237,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
         };
         states(&alice) + states(&shop) == 0
     });
+
     // The same two can begin again, as strangers.
     let again = pair(&alice, &shop);
     alice.does(&format!(

@@ -31,6 +31,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
         // disk.
         return Err(Misbehaviour::NotAllowed.into());
     }
+
     let mut backlog = Backlog::of(tx, peer.id)?;
     let is_unreadable = verdict == Verdict::Unreadable;
     match kind {
@@ -39,6 +40,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
         Profile::KIND | Speaks::KIND => drop(backlog.remove(tx, |older| older.kind == kind)?),
         _ => {}
     }
+
     if is_unreadable || verdict == Verdict::NotAllowed && !backlog.entries.is_empty() {
         let payload = entry.payload().map(|payload| payload.as_slice());
         let payload_bytes = payload.map_or(0, |payload| payload.len() as u64);
@@ -49,6 +51,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
             is_unreadable,
             payload_bytes,
         };
+
         // Once the backlog is full the peer gets no more notices, or it could grow our log without
         // limit.
         let answers = backlog.entries.len() < BACKLOG_MAX;
@@ -73,6 +76,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if !entry.is_unreadable && done.is_empty() {
             continue;
         }
+
         let mut peer = Relationship::load(tx, id)?;
         let mut verified = log::reread(
             tx,
@@ -82,6 +86,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         )?;
         let verdict = tx.attempt(|tx| kinds::hear(tx, &mut peer, &mut verified));
         is_behind |= verdict == Ok(Verdict::Unreadable);
+
         match verdict {
             Ok(Verdict::Applied) => {}
             Ok(_) if is_behind => continue,
@@ -91,6 +96,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         }
         done.push(entry.sequence);
     }
+
     backlog.remove(tx, |entry| done.contains(&entry.sequence))?;
     Ok(())
 }

@@ -60,6 +60,7 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
         if time(&key) > tx.wall() {
             break;
         }
+
         match Relationship::find(tx, row.relationship)? {
             Some(peer) if peer.state == PeerState::Pending => pairing_is_due(tx, &peer, row)?,
             Some(peer) => {
@@ -74,6 +75,7 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
         }
         tx.delete(&key);
     }
+
     Ok(tx
         .scan_raw(&Key::table(Table::Ends), None, 1)?
         .first()

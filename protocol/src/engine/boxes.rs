@@ -155,6 +155,7 @@ impl Live {
         let Some(Review { after, is_first }) = self.review.take() else {
             return Ok(());
         };
+
         let page = tx.scan::<PeerRef>(
             &Key::table(Table::Boxed),
             after.map(Key::boxed).as_ref(),
@@ -166,6 +167,7 @@ impl Live {
                 is_first,
             });
         }
+
         tx.prefetch(
             [Table::Relationships],
             page.iter().map(|(_, PeerRef(id))| *id),

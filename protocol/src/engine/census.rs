@@ -133,11 +133,13 @@ impl Census {
         ) {
             self.paired += times;
         }
+
         match peer.state {
             PeerState::Paired if !peer.is_paused_there() => self.back += times,
             PeerState::Paired | PeerState::Restored => self.away += times,
             _ => {}
         }
+
         if times < 0 {
             self.older_than.remove(&peer.id);
         } else if peer.state == PeerState::Frozen && peer.frozen == Some(Freeze::WeAreOlder) {
@@ -149,6 +151,7 @@ impl Census {
         if grant.ended.is_some() {
             return;
         }
+
         self.backfills += times * grant.backfill.len() as i64;
         let grants = if grant.direction == Direction::Given {
             &mut self.given
@@ -214,6 +217,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         let view = self.status_view(tx, census)?;
         for ticket in self
             .census
@@ -257,6 +261,7 @@ impl Live {
             None if is_company && tx.started_job() => self.census = Some(Census::begin(tx)?),
             None => {}
         }
+
         if let Some(census) = self
             .census
             .as_mut()
@@ -290,6 +295,7 @@ mod tests {
                 peers[place].state = PeerState::Closed;
                 peers[place].save(tx);
             }
+
             census.follow(tx).unwrap();
             census.count_pages(tx, 1).unwrap();
             assert_eq!((census.paired, census.cursor), (1, None));

@@ -103,6 +103,7 @@ impl Live {
         if self.settings.kind == NodeKind::Vendor {
             tx.audit.actor.get_or_insert_with(Actor::default);
         }
+
         let output = match command {
             AnyCommand::By(mut actor, command) => {
                 // Each command is checked, so a form that was begun before a login was removed does
@@ -137,6 +138,7 @@ impl Live {
                     },
                 )?;
                 self.audit.write(tx)?;
+
                 command::ReadAudit::output(audit::list(
                     tx,
                     customer.as_deref(),
@@ -245,6 +247,7 @@ impl Live {
                         &self.dialler,
                     )?);
                 }
+
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::output(peers)
             }
@@ -315,6 +318,7 @@ impl Live {
                     let nearest = Purpose::parse(&word).err().unwrap_or_default().join(", ");
                     return Err(Refusal::UnknownPurpose { word, nearest }.into());
                 }
+
                 let selectors = chosen(&ask, only)?;
                 let terms = Terms {
                     selectors,
@@ -347,6 +351,7 @@ impl Live {
                     terms,
                 } = lending;
                 let relationship = Relationship::paired(tx, &peer)?;
+
                 let agreement = Some(agreement_for(
                     tx,
                     &relationship,
@@ -447,6 +452,7 @@ impl Live {
         if !may_write && tx.written() != before {
             return Err(Refusal::DiskFull {}.into());
         }
+
         let removed = std::mem::take(&mut tx.removed);
         self.withdraw(tx, removed)?;
         let marked = std::mem::take(&mut tx.marked);
@@ -461,6 +467,7 @@ impl Live {
             self.wait_for(tx, &peer)?;
             tx.touch(id);
         }
+
         self.waits.tell(tx, ticket, output, telling);
         Ok(())
     }
@@ -485,6 +492,7 @@ impl Live {
         };
         let sequence = (because == Hindrance::Unanswered).then_some(sequence);
         let posting = Self::posting(relationship, because);
+
         Telling {
             relationship: relationship.id,
             peer: relationship.petname.clone(),
@@ -525,6 +533,7 @@ impl Live {
                 &self.dialler,
             )?);
         }
+
         self.dial(tx)?;
         Ok(peers)
     }
@@ -540,6 +549,7 @@ impl Live {
             }
             .into());
         }
+
         // Resuming our own loans is no yes to a peer that was restored too. That takes a second
         // command.
         let paused = !restored && restore::claim::lift(tx, &mut relationship)?;
@@ -552,6 +562,7 @@ impl Live {
             going = Grant::open_with(tx, relationship.id)?;
             going.retain(|grant| grant.is_lending(tx.wall()));
         }
+
         let suspended = suspended::resume(tx, relationship.id)?;
         if !restored && !paused && suspended.is_empty() {
             return Err(Refusal::NotSuspended {
@@ -562,11 +573,13 @@ impl Live {
         if paused && relationship.state == PeerState::Closed {
             return Ok(Vec::new());
         }
+
         let relationship = Relationship::paired(tx, peer)?;
         self.give_owed(tx, &relationship)?;
         for terms in suspended {
             going.push(self.lend(tx, &relationship, terms)?.0);
         }
+
         let mut views = Vec::new();
         for grant in going {
             views.extend(view::grant(tx, &grant)?);
@@ -575,6 +588,7 @@ impl Live {
             self.cut_all(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, relationship.id)?)?;
         }
+
         tx.touch(relationship.id);
         Ok(views)
     }
@@ -646,6 +660,7 @@ impl Live {
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;
         }
+
         // A `once` grant lends the present versions, so it is cut now even if the peer is offline.
         if row.mode == Mode::Once {
             delivery::cut_once(tx, relationship, &mut row)?;
@@ -657,6 +672,7 @@ impl Live {
         } else if self.is_within_reach(relationship.id) {
             delivery::cut(tx, relationship, &mut row)?;
         }
+
         self.plan_renewal(tx, relationship)?;
         grant_history::of_grant(tx, relationship, "granted", &row, tx.wall());
         Ok(row)

@@ -77,6 +77,7 @@ impl Live {
         if self.settings.kind != NodeKind::Person {
             return Ok(own);
         }
+
         let id = peer.id;
         let series = self.denials.0.entry(id).or_default();
         series.is_at_other_shard = is_at_other_shard;
@@ -106,6 +107,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         let is_company = |peer: &Relationship| peer.their_profile.kind == NodeKind::Vendor;
         let Some(peer) = Relationship::find(tx, id)?.filter(is_company) else {
             return Ok(());
@@ -113,6 +115,7 @@ impl Live {
         if peer.state == PeerState::Pending || self.sessions.is_live(id) {
             return Ok(());
         }
+
         series.count = series.count.saturating_add(u32::from(has_pairings_keys));
         series.is_at_counter = link.is_through_market();
         self.dialler.denied(id, tx.now.running);

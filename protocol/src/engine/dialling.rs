@@ -36,15 +36,18 @@ impl Live {
             let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
             self.dialler.take_turn(&next, tx.now.running);
         }
+
         while let Some(id) = self.dialler.take_due(tx.now.running) {
             if self.sessions.is_coming(id) {
                 self.dialler.connected(id);
                 continue;
             }
+
             let is_over = is_over(tx, id)?;
             if is_over && tx.has(&Key::waiting(id))? {
                 tx.delete(&Key::waiting(id));
             }
+
             let mut relationship = Relationship::find(tx, id)?;
             relationship
                 .iter_mut()
@@ -140,6 +143,7 @@ impl Live {
         let Some(id) = self.hints.heard(tx, bytes)? else {
             return Ok(());
         };
+
         match self
             .sessions
             .of(id)
@@ -167,6 +171,7 @@ fn addresses_of_turn(
     if peer.their_profile.kind != NodeKind::Vendor {
         return Ok((peer.whereabouts.to_dial(told, turn, met_stranger), false));
     }
+
     Ok(
         match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
             DialTarget::Other(addresses) => (addresses, true),

@@ -153,6 +153,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
     let route = |side| RouteId::from_bytes(name16(&of(side, "route")));
     let log = |side| LogId::from_bytes(name16(&of(side, "log")));
     let key = |what| SecretKey::from_bytes(name32(&format!("{peer} {what}")));
+
     let new = NewRelationship {
         side,
         petname: peer.to_owned(),
@@ -176,6 +177,7 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
     };
     let until = tx.wall().after(Duration::from_secs(600));
     let mut relationship = Relationship::create(tx, new, until).unwrap();
+
     if state == PeerState::Paired {
         relationship.state = state;
         relationship.confirmed_here = true;
@@ -256,6 +258,7 @@ impl Ours {
                 1_000 * (1 + number as u64),
             ));
         }
+
         let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut rng).unwrap();
         memory.apply(&step.writes);
         let replies = Vec::new();
@@ -275,6 +278,7 @@ impl Ours {
             lines,
             hints: 0,
         };
+
         // Further peers are paired, and have not called yet.
         for peer in made.iter_mut().take(crate::model::limits::SESSIONS_MAX) {
             ours.greeted_by(peer);
@@ -313,6 +317,7 @@ impl Ours {
                 Effect::Reply { outcome, .. } => Some(outcome),
                 _ => None,
             }));
+
         for effect in &step.effects {
             match effect {
                 Effect::Happened(happening) => {
@@ -449,6 +454,7 @@ impl Ours {
             bytes,
         });
         let mut answer = None;
+
         for effect in step.effects {
             let message = match effect {
                 Effect::Answer { message, .. } => message,
@@ -460,6 +466,7 @@ impl Ours {
                 }
                 _ => continue,
             };
+
             let bytes = match message {
                 Message::Bytes(bytes) => Some(bytes),
                 message => self
@@ -500,6 +507,7 @@ impl Ours {
             link,
             outbound_id: Some(dialled.expect("it dials")),
         });
+
         let said = step.effects.into_iter().find_map(|effect| match effect {
             Effect::Send {
                 outbound_id,
@@ -576,6 +584,7 @@ impl Peer {
         let (batch, _) = tx.finish();
         memory.apply(&batch);
         let session = SessionId([0; 16]);
+
         Self {
             name: name.to_owned(),
             memory,
@@ -612,6 +621,7 @@ impl Peer {
             .role();
             let answerer = keys.their_route.as_bytes();
             let asker = keys.my_route.as_bytes();
+
             let prologue = [
                 PROTOCOL,
                 answerer,
@@ -627,6 +637,7 @@ impl Peer {
             let (initiator, noise) = started.unwrap();
             let route = keys.their_route;
             let generation = keys.generation;
+
             (
                 initiator,
                 SessionRequest::Hello {
@@ -664,6 +675,7 @@ impl Peer {
             .concat();
             let mine = relationship.agreement();
             let psk = keys.psk.key();
+
             let (noise, _) = answer(
                 &mine,
                 &relationship.their_static,
@@ -716,6 +728,7 @@ impl Peer {
                 sequence: their.next - 1,
                 hash: their.last,
             };
+
             Sync {
                 heads: vec![head],
                 have: vec![have],
@@ -740,6 +753,7 @@ impl Peer {
                 &relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes()),
             ]
             .concat();
+
             Sync {
                 have: vec![Acknowledged {
                     log: header.log,
@@ -782,6 +796,7 @@ impl Peer {
             else {
                 continue;
             };
+
             let now = ours.now();
             let bytes = ours
                 .engine
@@ -794,6 +809,7 @@ impl Peer {
             else {
                 panic!("a sealed request")
             };
+
             let keys = self.keys.take().expect("it said hello");
             self.hears(
                 Sync::decode(
@@ -803,6 +819,7 @@ impl Peer {
                 )
                 .unwrap(),
             );
+
             let sealed = keys.seal_message(
                 counter,
                 MessageKind::Answer,

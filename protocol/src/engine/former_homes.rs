@@ -69,6 +69,7 @@ impl Live {
                 former.expire(tx, id, now.wall);
                 continue;
             }
+
             if let Some(until) = until.filter(|until| now.wall < *until) {
                 self.probes.pause_ends = Some(
                     self.probes
@@ -76,6 +77,7 @@ impl Live {
                         .map_or(until, |first| first.min(until)),
                 );
             }
+
             if !self.probes.is_probing(id) {
                 if let Some(relationship) = &open {
                     former
@@ -126,6 +128,7 @@ impl Live {
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else {
             return Ok(());
         };
+
         let outbound_id = self.outbound_id();
         let relationship = Relationship::load(tx, id)?;
         self.send_recall(tx, &relationship, link)?;
@@ -155,6 +158,7 @@ impl Live {
         let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else {
             return Ok(());
         };
+
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let link = hello.link;
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)

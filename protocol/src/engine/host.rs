@@ -111,6 +111,7 @@ impl Host {
         let mut turn = HostStep::new(&mut host, view, rng, now);
         turn.step = step;
         let agents = turn.read(Agent::all)?;
+
         for agent in &agents {
             let id = AgentId::of(&agent.name);
             let row: Option<VaultRow> = turn.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
@@ -119,6 +120,7 @@ impl Host {
                 vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
             turn.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
         }
+
         // All are started first, since the person's engine dials all its peers at once.
         for agent in agents {
             let id = AgentId::of(&agent.name);
@@ -146,6 +148,7 @@ impl Host {
                 })?;
             }
         }
+
         let step = turn.finish()?;
         Ok((host, step))
     }
@@ -168,6 +171,7 @@ impl Host {
         if self.holders.is_empty() && !self.sweeps && !is_ours {
             return self.person.handle(event, now, rng, view);
         }
+
         let mut turn = HostStep::new(self, view, rng, now);
         match event {
             Event::Command { ticket, command } => turn.command(ticket, command)?,
@@ -268,6 +272,7 @@ impl<'a> HostStep<'a> {
         let relationship = self.pair(id, &name)?;
         self.host.holder(id).relationship = Some(relationship);
         self.save_vault(id);
+
         Ok(self.tell(Change::Add(Agent {
             name,
             company,
@@ -296,6 +301,7 @@ impl<'a> HostStep<'a> {
         )?;
         let theirs = self.ask(agent, confirm(invitation))?;
         self.ask(Side::Person, confirm(ours.id))?;
+
         self.ask(
             agent,
             command::Rename {
@@ -337,6 +343,7 @@ impl<'a> HostStep<'a> {
             },
         );
         self.take(Side::Agent(id), step)?;
+
         self.run(
             Side::Agent(id),
             Event::Listening {
@@ -397,6 +404,7 @@ impl<'a> HostStep<'a> {
             }
             after = Some(within(space, &[u8::MAX]));
         }
+
         self.host.sweeps = false;
         Ok(())
     }
@@ -419,12 +427,14 @@ impl<'a> HostStep<'a> {
             {
                 continue;
             }
+
             self.connect(id)?;
             for _ in 0..LAST_TICKS {
                 if self.host.is_due(id, self.now) {
                     self.run(Side::Agent(id), Event::Tick)?;
                 }
             }
+
             self.cut(id);
             self.tell(Change::Remove(id))?;
             self.host.holders.remove(&id);
@@ -481,6 +491,7 @@ impl<'a> HostStep<'a> {
                 engine.handle(event, now, rng, view)
             })?;
             self.take(side, step)?;
+
             // An engine answers at once or never.
             if self.queue.is_empty() {
                 let unanswered = std::mem::take(&mut self.requests).into_values();
@@ -576,6 +587,7 @@ impl<'a> HostStep<'a> {
                 let Some(bytes) = self.bytes(side, message)? else {
                     return Ok(());
                 };
+
                 let exchange = Exchange(self.host.number());
                 self.requests.insert(exchange.0, (side, outbound_id));
                 if let Some(id) = self.host.at(link) {
@@ -650,6 +662,7 @@ impl<'a> HostStep<'a> {
                 addresses,
             });
         };
+
         self.cut(id);
         let link = Link(self.host.number());
         self.host.holder(id).link = Some(link);
@@ -660,6 +673,7 @@ impl<'a> HostStep<'a> {
                 outbound_id: None,
             },
         ));
+
         self.queue.push_back((
             Side::Person,
             Event::LinkUp {

@@ -111,6 +111,7 @@ fn cell_of(
             version,
             agreement: &agreement,
         };
+
         let content = CellContent {
             at_s: 1,
             value: Value::text(format!("version {version}")),
@@ -204,6 +205,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
         mode,
         terms: None,
     };
+
     ours.does(command::Grant {
         lending,
         lease: None,
@@ -240,6 +242,7 @@ fn reads_live(ours: &mut Ours, peer: &mut Peer, selector: &str, path: &str) -> [
     let (Body::Granted(granted), _) = granted(id()) else {
         panic!("a grant")
     };
+
     let selectors = vec![selector.parse().unwrap()];
     let live = Granted {
         selectors,
@@ -284,9 +287,11 @@ fn an_acknowledgement_of_any_number_is_borne() {
                     .expect("it is borne without a proof too");
                 message = peer.knows_more(&mut ours, sequence);
             }
+
             peer.says(&mut ours, &message);
             let id = peer.ours;
             let left = ours.sees(|tx| Relationship::find(tx, id).unwrap().map(|row| row.state));
+
             // An unconfirmed pairing is erased instead of frozen.
             assert_eq!(
                 left,
@@ -310,6 +315,7 @@ fn a_stranger_whom_nobody_confirmed_leaves_nothing_in_its_log() {
         peer.claims(&mut ours, &paired, None).is_some(),
         "that its person confirmed"
     );
+
     let confirmed = ours.memory.0.len();
     assert!(confirmed > rows);
     assert!(
@@ -335,6 +341,7 @@ fn a_key_sent_twice_takes_no_held_cell_with_it() {
     let (body, payload) = cells(vec![first]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     assert_eq!(reads(&mut ours, &peer), Ok("version 1".to_owned()));
+
     let other = KeysPayload {
         keys: vec![[2; 32]],
     }
@@ -368,6 +375,7 @@ fn no_key_is_of_an_epoch_after_the_last() {
             ),
         );
         assert_eq!(met.is_some(), is_taken, "epoch {epoch}");
+
         if !is_taken {
             break;
         }
@@ -386,6 +394,7 @@ fn what_nobody_could_read_is_refused_and_never_written() {
     };
     let (granted, _) = granted(id());
     let too_large = vec![0; ENTRY_MAX_BYTES];
+
     for (body, payload) in [
         (Body::Answered(answered), None),
         (granted, Some(too_large.as_slice())),
@@ -408,6 +417,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     let (body, payload) = granted(id());
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
+
     // One entry exceeds the limits that readers accept, and the other has an unknown kind.
     ours.wrote(
         &peer,
@@ -422,6 +432,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         None,
     )
     .unwrap();
+
     let page = Page {
         limit: 100,
         after: None,
@@ -433,6 +444,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     }) else {
         panic!("a log")
     };
+
     let kinds: Vec<&str> = entries
         .items
         .iter()
@@ -441,6 +453,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     for kind in ["unreadable kind 5", "unknown kind 4242"] {
         assert!(kinds.contains(&kind), "{kinds:?}");
     }
+
     for entry in &entries.items {
         let line = entry.summary.0;
         assert!(
@@ -452,6 +465,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         ours.does(view::GrantDetail { grant: id().long() }),
         Ok(Some((_, _, _)))
     ));
+
     let Ok(Some(verified)) = ours.does(view::Verify { peer: None }) else {
         panic!("it is verified")
     };
@@ -490,6 +504,7 @@ fn a_cell_of_an_older_epoch_after_a_newer_one_is_not_kept_without_its_key() {
         ),
     )
     .unwrap();
+
     let all = vec![
         cell(&mut peer, 1, 0, 1),
         cell(&mut peer, 2, 1, 2),
@@ -602,6 +617,7 @@ fn changes_of_keys_without_end_leave_two_generations() {
                 .len();
             (relationship.speaks, relationship.key_sets.len(), routes)
         });
+
         // The first route is kept for restores.
         let first = usize::from(generation > 1);
         assert_eq!((speaks, sets, routes), (generation, 2, 2 + first));
@@ -618,11 +634,13 @@ fn the_id_of_a_record_that_is_made_again_is_lent_again() {
     let due =
         |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::due_of(grant), None, 10).unwrap().len());
     assert_eq!(due(&mut ours), 0, "it went at once");
+
     ours.does(command::Remove {
         path: "contact/me".parse().unwrap(),
     })
     .unwrap();
     assert_eq!(due(&mut ours), 0, "so did the order to drop it");
+
     sets(&mut ours, CITY, "Lyon");
     assert_eq!(
         due(&mut ours),
@@ -642,6 +660,7 @@ fn a_revocation_that_is_said_again_and_again_makes_no_work() {
     let rows =
         |ours: &mut Ours, table| ours.sees(|tx| tx.scan_raw(&Key::table(table), None, 99).unwrap());
     let mut after = Vec::new();
+
     for _ in 0..3 {
         let revoked = Body::Revoked(Revoked {
             grant: id(),
@@ -653,6 +672,7 @@ fn a_revocation_that_is_said_again_and_again_makes_no_work() {
     assert_eq!(after[0].each_ref().map(Vec::len), [1, 1]);
     assert!(after.iter().all(|one| *one == after[0]));
     assert_eq!(reads(&mut ours, &peer), Err(Code::Revoked));
+
     let nowhere = Body::Revoked(Revoked {
         grant: id(),
         selectors: vec![7],
@@ -678,6 +698,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
         peer.claims(&mut ours, &Body::Answered(withdrawn), None)
             .unwrap();
     }
+
     peer.claims(
         &mut ours,
         &asked(AskId::from_bytes([99; 16]), "to deliver"),
@@ -691,6 +712,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
             .len()
     });
     assert_eq!(counted, 1);
+
     let page = Page {
         limit: 100,
         after: None,
@@ -703,6 +725,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
         panic!("asks")
     };
     assert_eq!(asks.items.len(), 41, "they are shown");
+
     let ask = AskId::from_bytes([39; 16]).long();
     let over = ours
         .does(command::AnswerAsk {
@@ -729,6 +752,7 @@ fn a_report_of_any_number_of_uses_is_borne() {
         from: Timestamp::from_millis(0),
         to: Timestamp::NEVER,
     };
+
     peer.claims(
         &mut ours,
         &Body::Used(Used {
@@ -737,6 +761,7 @@ fn a_report_of_any_number_of_uses_is_borne() {
         None,
     )
     .unwrap();
+
     let read = Body::Read(Read {
         grant,
         selector: 0,
@@ -858,6 +883,7 @@ fn a_live_read_is_answered_by_the_record_that_was_asked_for_alone() {
         );
         let payload = ServedPayload { key: [1; 32], cell }.encode();
         let outcome = ServedOutcome::Value { version: 1 };
+
         let served = Body::Served(Served {
             grant: id(),
             selector: 0,
@@ -909,6 +935,7 @@ fn a_peer_that_says_hello_without_end_takes_no_session_of_another() {
             Some(SessionAnswer::Sealed { .. })
         ));
     }
+
     let message = peers[1].message(Vec::new());
     assert!(matches!(
         peers[1].says(&mut ours, &message),
@@ -922,10 +949,12 @@ fn an_ask_for_many_columns_costs_one_look_through_the_records() {
     for number in 0..50 {
         sets(&mut ours, &format!("contact/{number}/city"), "Paris");
     }
+
     let id = AskId::from_bytes([9; 16]);
     let Body::Asked(wanted) = asked(id, "many") else {
         panic!("an ask")
     };
+
     let required = (0..100)
         .map(|number| format!("contact/*/f{number}").parse().unwrap())
         .collect();

@@ -35,6 +35,7 @@ impl Live {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
         };
+
         let profile = self.first_profile(tx);
         match self.pairings.request(tx, link, request, &profile)? {
             Some(answer) => tx.effect(Effect::Answer {
@@ -74,6 +75,7 @@ impl Live {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
+
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
             let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
             if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed)
@@ -81,6 +83,7 @@ impl Live {
             {
                 return Ok(());
             }
+
             let refusal = match answer {
                 PairAnswer::Busy => Some(Refusal::CounterBusy {}),
                 PairAnswer::NoSuchCode => Some(Refusal::CodeUnknownThere {}),
@@ -89,11 +92,13 @@ impl Live {
             if refusal.is_some_and(|why| self.pairings.turned_away(tx, id, why)) {
                 return Ok(());
             }
+
             let profile = self.first_profile(tx);
             let work = self.pairings.answered(tx, id, answer, &profile)?;
             self.pairing_work(tx, id, work);
             return self.greet_chooser(tx, id);
         }
+
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let id = hello.relationship;
             let link = hello.link;
@@ -114,6 +119,7 @@ impl Live {
             }
             return Ok(());
         }
+
         if let Some((session, counter)) = self.sessions.take_request(outbound_id) {
             match SessionAnswer::decode(bytes) {
                 Ok(SessionAnswer::Sealed { sealed }) => {
@@ -153,6 +159,7 @@ impl Live {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
+
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
             if !self.pair_through_boxes(tx, id)? {
                 self.pairings.unanswered(tx, id);
@@ -176,6 +183,7 @@ impl Live {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
         };
+
         match request {
             SessionRequest::Hello {
                 route,
@@ -208,6 +216,7 @@ impl Live {
                     }
                     _ => None,
                 };
+
                 // An unknown route is answered like a failed handshake.
                 match answer.or_else(|| {
                     self.denies_over(link)
@@ -233,6 +242,7 @@ impl Live {
                     tx.effect(Effect::Answer { exchange, message });
                     return Ok(());
                 }
+
                 let said = self.sessions.open_request(session, counter, &sealed)?;
                 self.proved(tx, session)?;
                 self.said(tx, session, said, Asking::Them)?;
@@ -241,6 +251,7 @@ impl Live {
                     tx.effect(Effect::Answer { exchange, message });
                     return Ok(());
                 }
+
                 self.carried_by_answer(tx, session)?;
                 tx.effect(Effect::Answer {
                     exchange,

@@ -62,6 +62,7 @@ impl Live {
         let noted_before = Noted::of(tx, id)?;
         let mut noted = noted_before;
         let claims = self.judge_have(tx, id, &sync, &mut noted)?;
+
         if matches!(
             source,
             Source::Kept {
@@ -71,20 +72,24 @@ impl Live {
         ) {
             noted.false_claim_at = noted_before.false_claim_at;
         }
+
         if matches!(source, Source::Kept { is_fresh: true, .. }) {
             self.recognised(tx, id)?;
         }
+
         let mut wanted = self.take_entries(tx, (id, session), &sync, &mut noted)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             self.sessions.drop_peer(id);
             return Ok(());
         };
+
         for (through, claim) in claims {
             if claim == Claim::True && receipt::acknowledge(tx, &relationship, through)? {
                 self.arrived(tx, &relationship, through)?;
                 crate::sharing::ask::welcome(tx, &relationship)?;
             }
             let Some(session) = session else { continue };
+
             let next = log::own(tx, &relationship)?.next;
             wanted |= self.sessions.acknowledged(session, through, next);
             // The next entries go over the newest session, whichever one brought this message.
@@ -92,6 +97,7 @@ impl Live {
                 wanted |= self.sessions.acknowledged(newest, through, next);
             }
         }
+
         for head in &sync.heads {
             self.take_head(tx, &mut relationship, head, session.map(|_| &mut noted))?;
             if session.is_some_and(|session| self.sessions.get_mut(session).is_none())
@@ -100,6 +106,7 @@ impl Live {
                 return Ok(());
             }
         }
+
         if let Some(head) = log::theirs(tx, &relationship)?.head {
             self.sessions.heard(id, head.at, tx.now.running);
             expiry::confirm(
@@ -109,6 +116,7 @@ impl Live {
                 session.and(sync.heads.last()).map(SignedHead::at),
             )?;
         }
+
         noted.save(tx, &relationship, &noted_before);
         // One small entry can write far more than a quota, and must not use up those of the others.
         let [now, before] =
@@ -117,6 +125,7 @@ impl Live {
         let Some(session) = session else {
             return Ok(());
         };
+
         self.dialler.reached(id, tx.now.running);
         let newest = self.sessions.of(id).unwrap_or(session);
         if let Some(known) = self.sessions.get_mut(newest) {
@@ -138,6 +147,7 @@ impl Live {
         if !has_quota {
             noted.quota = Quota::default();
         }
+
         let heavy_before = tx.heavy_bytes();
         for entry in &sync.entries {
             // Everybody waits for this step. The sender resends the rest, since it sees progress.
@@ -146,6 +156,7 @@ impl Live {
             {
                 break;
             }
+
             let size = entry.size_bytes() as u64;
             let written = tx.written().1;
             let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
@@ -161,10 +172,12 @@ impl Live {
                 }
                 break;
             }
+
             // The previous entry may have erased a pending relationship.
             let Some(mut relationship) = Relationship::find(tx, id)? else {
                 break;
             };
+
             let their = log::theirs(tx, &relationship)?;
             if relationship.is_doubted() && their.next > 1 {
                 // They are not acknowledged, so they come again once the peer is believed.
@@ -174,6 +187,7 @@ impl Live {
                 tx.note(Note::Reached(Limit::PeerLog, Some(id)));
                 break;
             }
+
             let received = log::receive(tx, &relationship, entry)?;
             // A fork triggers no new request, or the two sides would sync for ever.
             wanted |= !matches!(received, Received::Fork);
@@ -192,6 +206,7 @@ impl Live {
                     break;
                 }
             }
+
             if has_quota {
                 // The bytes that we write in response count too.
                 noted.quota.used_bytes += tx.written().1.saturating_sub(written) as u64;
@@ -216,6 +231,7 @@ impl Live {
             noted.clock = Concern::of_clock(head.at(), tx.wall());
             self.plan_asking(tx, id, received)?;
         }
+
         match received {
             HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture if is_live => {
                 self.heard.push(Heard::Word(id));
@@ -248,6 +264,7 @@ impl Live {
             let Some(mut relationship) = Relationship::find(tx, id)? else {
                 break;
             };
+
             let claim = receipt::judge(tx, &relationship, have, &sync.proof)?;
             if claim == Claim::False && relationship.state != PeerState::Pending {
                 noted.false_claim_at = Some(tx.wall());
@@ -276,6 +293,7 @@ impl Live {
                 through,
             });
         }
+
         threads::release(tx, relationship)?;
         if relationship.state == PeerState::Paired {
             for id in grants {
@@ -287,6 +305,7 @@ impl Live {
                 }
             }
         }
+
         let waits = Key::waiting(relationship.id);
         if self.settings.kind == NodeKind::Vendor
             && log::own(tx, relationship)?.next == through + 1
@@ -308,6 +327,7 @@ impl Live {
             self.sessions.drop_peer(relationship.id);
             return Ok(relationship.erase(tx)?);
         }
+
         if relationship.frozen.is_none() {
             if why == Freeze::Forked && claim::is_open(relationship) {
                 // The copy whose history we kept can't see the fork, and would believe that we
@@ -337,6 +357,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         if let Some(mut relationship) =
             Relationship::find(tx, id)?.filter(|peer| claim::is_open(peer) && !peer.met_older_copy)
         {

@@ -105,6 +105,7 @@ impl Job {
                         tx.delete(row);
                     }
                 }
+
                 if left > 0 {
                     let relationship = Relationship::load(tx, relationship)?;
                     // The store's old bytes still hold the destroyed keys, in the grant's bucket
@@ -124,6 +125,7 @@ impl Job {
                     } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
                         systems::mark_purged(tx, &mut row);
                     }
+
                     // This purge may have been the last reason to stay connected.
                     tx.touch(relationship.id);
                     tx.delete(key);
@@ -142,6 +144,7 @@ impl Job {
                     }
                     return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
                 };
+
                 let start = after.map(Key::from_stored);
                 let rows =
                     tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
@@ -150,6 +153,7 @@ impl Job {
                         tx.delete(row);
                     }
                 }
+
                 let after = if rows.len() < ROWS_PER_STEP {
                     field_keys::destroy_older_keys(tx, grant, place, epoch)?;
                     below.remove(0);
@@ -222,6 +226,7 @@ impl Live {
                 .next_in(tx.wall())
                 .map(|wait| tx.now.running + wait);
         }
+
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,
             Some((key, Job::AskEverybody)) if self.is_disk_full => {

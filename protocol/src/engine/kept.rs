@@ -91,6 +91,7 @@ impl Live {
         let Some((id, failures)) = self.keeper.take_due(tx.now.running) else {
             return Ok(());
         };
+
         let mut is_whole = false;
         // A peer whose laptop was closed seems connected until a request times out, and by then we
         // may be gone too.
@@ -99,6 +100,7 @@ impl Live {
             None if self.sessions.is_live(id) => {}
             _ => is_whole = self.post_if_due(tx, id, failures)?,
         }
+
         self.waits.advance(
             tx,
             id,
@@ -122,6 +124,7 @@ impl Live {
         let Some(key) = key_to_post(tx, id)? else {
             return Ok(false);
         };
+
         self.gather(tx, id)?;
         let relationship = Relationship::load(tx, id)?;
         let row = Postings::of(tx, id)?;
@@ -142,6 +145,7 @@ impl Live {
             // A head would let the peer go on reading what was removed.
             has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
         }
+
         given.retain(|grant| {
             has_head && relationship.state == PeerState::Paired && grant.lease().is_some()
         });
@@ -157,11 +161,13 @@ impl Live {
             }
             return Ok(false);
         }
+
         delivery::leaves(tx, &relationship)?;
         for mut grant in given {
             grant.posted_at = grant.posted_at.max(Some(tx.wall()));
             grant.save(tx);
         }
+
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
         sync.heads.retain(|_| has_head);
         self.post(
@@ -189,6 +195,7 @@ impl Live {
         if !has_room(tx, &relationship)? {
             return Ok(());
         }
+
         let before = log::own(tx, &relationship)?.next;
         let reported_at = Postings::of(tx, id)?.reported_at;
         let now = tx.wall();
@@ -200,6 +207,7 @@ impl Live {
                 Postings::change(tx, id, |row| row.reported_at = now)?;
             }
         }
+
         // A copy of the holder's keys opens every post until they change, so that must not wait for
         // a session.
         rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
@@ -229,6 +237,7 @@ impl Live {
         };
         let post = kept.seal(key, &binding, slot(&relationship.box_seed()), tx.rng);
         let outbound_id = self.outbound_id();
+
         let flight = Flight {
             peer: relationship.id,
             digest,
@@ -238,6 +247,7 @@ impl Live {
             acknowledges: their.last,
             size_bytes: post.len(),
         };
+
         self.keeper
             .posting(outbound_id, flight, failures, tx.now.running);
         tx.effect(Effect::Market(Errand::Keep {
@@ -259,6 +269,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         self.waits.advance(
             tx,
             flight.peer,
@@ -269,9 +280,11 @@ impl Live {
                 Posting::Refused
             },
         );
+
         let Some(mut relationship) = Relationship::find(tx, flight.peer)? else {
             return Ok(());
         };
+
         // A restore may have ended the log that the post was of.
         let is_current = flight.log == log::own(tx, &relationship)?.log;
         let is_answered = is_stored && log::theirs(tx, &relationship)?.last == flight.acknowledges;
@@ -301,12 +314,14 @@ impl Live {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+
         let binding = incoming_binding(tx, &relationship)?;
         let open = |(generation, key)| Some((generation, Kept::open(post, &key, &binding)?));
         let Some((generation, Kept { at, sync })) = relationship.forward_keys().find_map(open)
         else {
             return self.collect_recall(tx, Some(id), post);
         };
+
         let is_fresh =
             Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let has_entries = !sync.entries.is_empty();
@@ -320,6 +335,7 @@ impl Live {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+
         let acknowledged = log::own(tx, &relationship)?.acknowledged;
         let next = log::theirs(tx, &relationship)?.next;
         if !is_fresh && (acknowledged, next) == before {
@@ -331,6 +347,7 @@ impl Live {
         if next > before.1 {
             wishes::heard_from(tx, id)?;
         }
+
         let owed = match self.sessions.of(id) {
             Some(session) => {
                 self.sessions.want(session);
@@ -340,6 +357,7 @@ impl Live {
             None if has_entries && is_fresh => Owed::Reminder,
             None => Owed::Nothing,
         };
+
         Postings::change(tx, id, |row| {
             row.owes = row.owes.max(owed);
             if is_fresh {
@@ -361,10 +379,12 @@ fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>
     let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.is_shared()) else {
         return Ok(None);
     };
+
     let reads = capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
     if !reads || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
         return Ok(None);
     }
+
     Ok(peer
         .forward_keys()
         .find(|(generation, _)| *generation == peer.speaks)
@@ -393,6 +413,7 @@ fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     if waiting.end - waiting.start >= KEPT_AHEAD_MAX {
         return Ok(false);
     }
+
     for sequence in waiting {
         let entry = log::wire_entry(tx, relationship.id.scope(own.log), sequence)?;
         bytes += entry.map_or(0, |entry| entry.size_bytes());

@@ -50,6 +50,7 @@ impl Live {
         if is_new {
             self.dialled.entry(link).or_default();
         }
+
         if let Some(id) = self.dialler.dialled(outbound_id) {
             if !self.has_share(tx, link, id) {
                 return self.not_welcome(tx, id, link);
@@ -90,6 +91,7 @@ impl Live {
         if let Some(greeted) = self.dialled.get_mut(&link) {
             greeted.insert(peer.id);
         }
+
         let bytes = self.sessions.hello(tx, peer, keys, link, outbound_id)?;
         tx.effect(Effect::Send {
             outbound_id,
@@ -146,11 +148,13 @@ impl Live {
             self.let_go(tx, link, None);
             return Ok(());
         }
+
         if link.is_through_market() {
             self.dialler.unanswered(id, tx.now, tx.rng);
         } else {
             self.refused(tx, id)?;
         }
+
         self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
         if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
@@ -191,6 +195,7 @@ impl Live {
         else {
             return;
         };
+
         let newer = self.sessions.of(id).filter(|newest| *newest != session);
         self.sessions.remove(session);
         // A peer that lost a connection can be back over the same link, before our network knows of
@@ -246,6 +251,7 @@ impl Live {
             if relationship.boxes.is_shared() {
                 self.keeper.lost(id, tx.now.running);
             }
+
             let own = log::own(tx, &relationship)?;
             let lacks_entries = own.is_ahead();
             self.dialler.follow_dismissal(id, !lacks_entries);
@@ -257,6 +263,7 @@ impl Live {
             if !wants_contact(tx, &relationship)? {
                 self.dialler.forget(id);
             }
+
             log::heard(tx, &relationship)?;
             watch_event::of_peer(tx, &relationship, "peer_offline");
         }

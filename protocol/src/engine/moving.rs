@@ -64,12 +64,14 @@ impl Live {
             }
             .into());
         }
+
         if !wants_contact(tx, &relationship)? {
             return Err(Refusal::PeerClosed {
                 peer: relationship.petname,
             }
             .into());
         }
+
         let scanned = read_invitation(text)?;
         let platform = self.settings.platform;
         let mut addresses = scanned.addresses_for(platform);
@@ -78,6 +80,7 @@ impl Live {
         if self.searches.len() >= SEARCHES_MAX {
             return Err(Refusal::Busy {}.into());
         }
+
         let outbound_id = self.outbound_id();
         boxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
         let alone = Some(by_place(&addresses))
@@ -114,6 +117,7 @@ impl Live {
         let Some(relationship) = Relationship::find(tx, search.peer)? else {
             return self.give_up(tx, search, false);
         };
+
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
         let search = Search {
             greeted: Some((link, tx.now.running)),
@@ -143,6 +147,7 @@ impl Live {
         let Some((link, at)) = search.greeted else {
             return self.give_up(tx, search, false);
         };
+
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
             && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
         {
@@ -155,6 +160,7 @@ impl Live {
             relationship.boxes.allow(&search.markets);
             relationship.save(tx);
             self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
+
             // The reply waits for the entries that the peer missed, so that it can say whether they
             // arrived.
             let own = log::own(tx, &relationship)?;
@@ -166,6 +172,7 @@ impl Live {
                 .tell(tx, search.ticket, answer, telling.into_iter().collect());
             return Ok(());
         }
+
         let is_refused = self.links.contains(&link)
             && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
         if is_refused && !search.is_second {
@@ -197,6 +204,7 @@ impl Live {
             self.let_go(tx, link, None);
             self.dial_again_later(tx, search.peer);
         }
+
         search.was_refused |= is_refused;
         if let Some(addresses) = search.alone.pop()
             && search.was_refused
@@ -217,6 +225,7 @@ impl Live {
             );
             return Ok(());
         }
+
         let peer = Relationship::find(tx, search.peer)?
             .map(|relationship| relationship.petname)
             .unwrap_or_default();
@@ -239,10 +248,12 @@ impl Live {
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+
         let untold = view::untold(tx, &relationship)?;
         if untold.is_some() {
             self.dialler.press(id, tx.now.running);
         }
+
         Ok(domain::unreached(
             tx,
             &relationship,

@@ -52,18 +52,21 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
     let (mut ours, mut peer) = one(Side::Scanner);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
+
     // Our last step of the rotation never arrives, and neither do our messages under the new keys.
     let finish = peer.entries(start + 1..=start + 1);
     peer.tells(&mut ours, finish).unwrap();
     ours.loses(&peer);
     let (link, outbound_id, hello) = ours.calls();
     assert!(matches!(hello, SessionRequest::Hello { generation: 1, .. }));
+
     let welcome = peer.welcomes(&hello);
     ours.takes(Event::Answered {
         outbound_id,
         bytes: welcome,
     });
     ours.takes(Event::LinkDown { link });
+
     // The peer has moved, so we cannot reach it. It dials us with the keys that it knows to be in
     // use.
     ours.greeted_by(&mut peer);
@@ -152,6 +155,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
             !is_heard(&mut ours, &SecretKey::from_bytes([1; 32])),
             "day {day}: nobody"
         );
+
         ours.late += std::time::Duration::from_secs(86_400);
         let step = ours.takes(Event::Tick);
         nobody_answers(&mut ours, step.effects);
@@ -181,12 +185,14 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
             ours.greeted_by(&mut peer);
             peer.tells(&mut ours, Vec::new()).unwrap();
         }
+
         let (held, routes, routed) = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             let [set] = relationship.key_sets.as_slice() else {
                 panic!("one set of keys")
             };
             assert_eq!(set.generation, generation);
+
             let held = [
                 set.psk.bytes(),
                 relationship.rekey_key.bytes(),
@@ -204,6 +210,7 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
             held.into_iter().all(|key| keys.insert(key)),
             "generation {generation} has a key of another"
         );
+
         // The first route is kept, so that a restored peer can be recognised.
         let first = first.get_or_insert_with(|| routed.clone());
         assert_eq!(
@@ -240,6 +247,7 @@ fn a_change_that_begins_too_early_with_no_key_is_refused_at_once() {
         peer.says_entry(&mut ours, start);
         peer.says_entry(&mut ours, start + 1);
     }
+
     let step = RekeyStep::Start {
         public: vec![0xff; 1_216],
         route: RouteId::from_bytes([1; 16]),

@@ -28,6 +28,7 @@ impl Live {
         if self.listening != addresses {
             self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
         }
+
         let is_elsewhere = addresses
             .iter()
             .any(|address| !self.listening.contains(address));
@@ -58,10 +59,12 @@ impl Live {
         if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
             return Ok(());
         }
+
         let page = Relationship::page(tx, after, PEERS_AT_ONCE)?;
         if page.len() == PEERS_AT_ONCE {
             self.looked_through = page.last().map(|last| last.id);
         }
+
         for relationship in page {
             let looks_elsewhere = relationship.told_profile.as_ref().is_some_and(|told| {
                 let is_left = |address: &String| !self.listening.contains(address);

@@ -103,6 +103,7 @@ impl Live {
             let Some(peer) = Relationship::find(tx, id)? else {
                 continue;
             };
+
             let is_log_taken = !peer.is_doubted()
                 && !peer.is_paused_there()
                 && !recalls::may_lack_loans(tx, &peer)?;
@@ -169,6 +170,7 @@ impl Live {
         let Some(sent) = recalls::outgoing(tx, peer)? else {
             return Ok(());
         };
+
         let message = Message::Bytes(
             SessionRequest::Recall {
                 recall: seal(tx, peer, &sent.recall)?,
@@ -184,6 +186,7 @@ impl Live {
                 sent,
             },
         );
+
         tx.effect(Effect::Send {
             outbound_id,
             link,
@@ -338,6 +341,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         if let Some(mut peer) = Relationship::find(tx, peer)?
             && let Some(receipt) = open_receipt(&peer, &sent.recall, bytes)
         {
@@ -361,6 +365,7 @@ impl Live {
                 tx.touch(peer.id);
             }
         }
+
         self.let_go(tx, link, None);
         Ok(())
     }

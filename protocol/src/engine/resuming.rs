@@ -44,6 +44,7 @@ impl Live {
         let Some(known) = self.sessions.get_mut(session) else {
             return Ok(());
         };
+
         let id = known.relationship;
         let link = known.link;
         let generation = known.generation;
@@ -51,6 +52,7 @@ impl Live {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+
         if let Some(ours) = known.objection {
             if ours == Objection::Replaced {
                 claim::contest(tx, &mut relationship)?;
@@ -60,6 +62,7 @@ impl Live {
             }
             return Ok(());
         }
+
         if let Some(theirs) = objection {
             // The restore keys are in every backup, so they must not be enough to freeze the
             // relationship.
@@ -69,6 +72,7 @@ impl Live {
             self.drop_session(tx, session);
             return Ok(());
         }
+
         if let Some(dismissal) = dismissal {
             // The restore keys are in every backup, so they must not be enough to keep us away
             // either.
@@ -78,10 +82,12 @@ impl Live {
                 self.dismissed(tx, id, dismissal)
             };
         }
+
         if generation != RESTORE_GENERATION {
             rekey::proved(tx, &mut relationship, generation)?;
             return self.sync(tx, Source::Session(session), sync);
         }
+
         let Some(offer) = offer else {
             if !resuming {
                 self.sync(tx, Source::Session(session), sync)?;
@@ -90,6 +96,7 @@ impl Live {
             if !sync.is_nothing() {
                 return Err(Misbehaviour::Malformed.into());
             }
+
             let waits = incarnation::waits(tx, &relationship)?;
             if asking == Asking::Us && !waits {
                 // Neither side was restored, so our hello was refused for another reason.
@@ -98,10 +105,12 @@ impl Live {
             }
             return Ok(());
         };
+
         let begins = log::theirs(tx, &relationship)?.log != offer.log;
         if !begins && resuming && !restore::may_be_repeated(tx, &relationship, &offer)? {
             return Err(Misbehaviour::NotAllowed.into());
         }
+
         if begins && resuming && self.has_quota(tx, id)? {
             // The disk has no space for the new log's first entry, so the offer is ignored for now.
             if let Some(known) = self.sessions.get_mut(session) {
@@ -109,6 +118,7 @@ impl Live {
             }
             return Ok(());
         }
+
         let mut admitted = None;
         if resuming {
             let mut first = None;
@@ -135,6 +145,7 @@ impl Live {
                 }
             }
         }
+
         let is_admitted = admitted.is_some();
         let before = log::own(tx, &relationship)?.log;
         let taken = restore::offered(tx, &mut relationship, &offer)?;
@@ -146,10 +157,12 @@ impl Live {
             admitted.taken(tx, &mut relationship)?;
             self.probes.next_at = Some(tx.now.running);
         }
+
         let began = log::own(tx, &relationship)?.log != before;
         if began {
             self.heard.push(Heard::Ended(id));
         }
+
         self.sync(tx, Source::Session(session), sync)?;
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(());
@@ -158,6 +171,7 @@ impl Live {
             // Nothing else can be exchanged until both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
         }
+
         if is_admitted
             && relationship.may_be_told()
             && let Some(until) = relationship.doubts.paused_until
@@ -165,6 +179,7 @@ impl Live {
             claim::say(tx, &relationship, Doubt::Paused { until })?;
             tx.note(Note::Recall(id));
         }
+
         self.beginning_arrived(tx, id)?;
         if resuming {
             // This comes after all checks, so that a refused message ends none of the peer's

@@ -24,6 +24,7 @@ impl Live {
         else {
             return Ok(());
         };
+
         let peer = Relationship::load(tx, peer)?;
         // Anybody can stick a code over another, so the person always sees its request.
         if Arrival::is_request_of_code(tx, &peer, ask.id)? {
@@ -32,6 +33,7 @@ impl Live {
         let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else {
             return Ok(());
         };
+
         let answered = tx.attempt(|tx| match terms {
             Some(terms) => self
                 .lend(tx, &peer, terms)

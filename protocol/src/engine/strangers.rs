@@ -53,11 +53,13 @@ impl Stranger {
         for _ in 0..link.0 {
             BundleSecrets::generate(&mut rng);
         }
+
         let mut bytes = BundleSecrets::generate(&mut rng).to_bytes().to_vec();
         let end = bytes.len() - 16;
         if let Some(log) = log {
             bytes[end..].copy_from_slice(log.as_bytes());
         }
+
         Self {
             link,
             rng,
@@ -73,12 +75,14 @@ impl Stranger {
         else {
             panic!("the second message")
         };
+
         let (state, noise) = state.on_second(&noise, &mut self.rng).unwrap();
         let Some(PairAnswer::Fourth { noise }) =
             asks(ours, self.link, &PairRequest::Third { attempt, noise })
         else {
             panic!("the fourth message")
         };
+
         let (paired, noise) = state.on_fourth(&noise, &mut self.rng).unwrap();
         let our_log = LogId::from_bytes(paired.their_bundle.log_id);
         let profile = told(paired, Role::Scanner, &mut self.rng);
@@ -107,6 +111,7 @@ fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
         .u8(role.byte())
         .finish();
     let key = paired.rs.schedule().profile_key;
+
     seal(
         &key,
         Domain::PairingMessage,
@@ -237,6 +242,7 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
             asks(&mut ours, Link(77), &last.fifth),
             Some(PairAnswer::Done { .. })
         ));
+
         if confirmed {
             ours.does(command::Confirm {
                 id,
@@ -274,6 +280,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
             text: invitation.to_text().to_string(),
             petname: None,
         };
+
         let dialled = ours
             .takes(Event::Command {
                 ticket: Ticket(1),
@@ -291,6 +298,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let PairRequest::First { noise } = first else {
             panic!("the first message")
         };
+
         let (state, noise) = Inviter::begin(&invitation, secrets, &mut rng)
             .unwrap()
             .on_first(&noise)
@@ -304,6 +312,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let PairRequest::Third { noise, .. } = third else {
             panic!("the third message")
         };
+
         let (state, noise) = state.on_third(&noise, &mut rng).unwrap();
         let (outbound_id, fifth) = said(ours.takes(Event::Answered {
             outbound_id,
@@ -312,6 +321,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let PairRequest::Fifth { noise, .. } = fifth else {
             panic!("the fifth message")
         };
+
         let paired = state.on_fifth(&noise).unwrap();
         let bytes = PairAnswer::Done {
             profile: told(paired, Role::Inviter, &mut rng),
@@ -350,12 +360,14 @@ fn the_line_is_kept_while_two_people_compare_and_goes_with_the_pairing() {
     });
     let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
     assert_eq!(ours.lines.get(&Link(77)), Some(&false));
+
     asks(&mut ours, Link(77), &last.fifth);
     assert_eq!(
         ours.lines.get(&Link(77)),
         Some(&true),
         "or it would be closed after a minute without a word"
     );
+
     asks(
         &mut ours,
         Link(77),
@@ -374,6 +386,7 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
     let last = Stranger::at(Link(77), None).scans(&mut ours, &invitation);
     asks(&mut ours, Link(77), &last.fifth);
     assert_eq!(peers(&mut ours), 1);
+
     ours.does(command::Confirm {
         id,
         words: WordsAre::Different,
@@ -404,6 +417,7 @@ fn what_a_stranger_said_of_itself_goes_when_it_is_forgotten() {
             .count()
     };
     assert_ne!(kept(&ours), 0);
+
     ours.does(command::Forget {
         peer: "one".to_owned(),
     })
@@ -425,6 +439,7 @@ fn who_says_first_words_without_end_keeps_nobody_else_from_being_heard() {
             None
         );
     }
+
     let mut rng = TestRng::default();
     let (_, noise) =
         Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();

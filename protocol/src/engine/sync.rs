@@ -65,18 +65,22 @@ impl Live {
         if known.proved || known.objection.is_some() {
             return Ok(());
         }
+
         let id = known.relationship;
         let link = known.link;
         let resuming = known.resuming;
         let was_live = self.sessions.is_live(id);
+
         // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+
         self.recognised(tx, id)?;
         if !self.dialled.contains_key(&link) {
             self.send_recall(tx, &relationship, link)?;
         }
+
         let own = log::own(tx, &relationship)?;
         if resuming {
             // So far it has proved only the restore keys.
@@ -85,6 +89,7 @@ impl Live {
             self.sessions.want(session);
             return Ok(());
         }
+
         restore::arrived(tx, &relationship)?;
         self.sessions.prove(session, own.acknowledged);
         self.peer_connected(tx, session, relationship, link, was_live)
@@ -105,6 +110,7 @@ impl Live {
         if Arrival::is_chosen_seller(tx, &relationship)? {
             self.confirm_here(tx, Relationship::load(tx, id)?)?;
         }
+
         tx.effect(Effect::Protect { link });
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
@@ -116,6 +122,7 @@ impl Live {
         if !was_live {
             watch_event::of_peer(tx, &relationship, "peer_online");
         }
+
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
             // An older program stored claims without checking them.
             domain::plan_check(tx, &relationship)?;
@@ -130,6 +137,7 @@ impl Live {
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
+
         capability_entries::tell_if_changed(tx, &relationship)?;
         // The cells just cut may take something back, so the peer stays on the waiting list until
         // it has them.
@@ -137,6 +145,7 @@ impl Live {
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
             tx.delete(&Key::waiting(id));
         }
+
         self.plan_renewal(tx, &relationship)?;
         self.try_direct(tx, &relationship);
         self.sessions.want(session);
@@ -163,12 +172,14 @@ impl Live {
         let Some(session) = self.sessions.of(relationship.id) else {
             return Ok(());
         };
+
         let grants = Grant::open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
         if let Some(session) = self.sessions.get_mut(session) {
             session.renew_every = shortest.map(|lease| lease / 2);
         }
+
         self.next_renewal = self.sessions.renew(tx.now.running);
         Ok(())
     }
@@ -211,12 +222,14 @@ impl Live {
             // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&told.addresses);
         }
+
         // Our addresses are not reliable before the network is up, or while they are changing.
         let settled = self.is_network_up && self.settles_at.is_none();
         let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if !may || !settled {
             return Ok(());
         }
+
         self.provide_boxes(tx, &mut relationship, &profile)?;
         let counter = relationship.counter_to_tell(tx)?;
         let stale = relationship
@@ -227,6 +240,7 @@ impl Live {
             || relationship.told_counter != counter
             || domain::is_untold(tx, relationship.id)?
             || sets::is_untold(tx, relationship.id)?;
+
         if stale {
             let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
                 .with_some(sets::tell(tx, relationship.id)?);
@@ -296,6 +310,7 @@ impl Live {
         if known.objection.is_some() {
             return Ok(());
         }
+
         let id = known.relationship;
         // Only an answer to a request of ours shows that the peer got our acknowledgement. After
         // that, the two can disconnect.
@@ -316,6 +331,7 @@ impl Live {
         if is_short {
             return Ok(());
         }
+
         self.quotas_used_bytes = 0;
         // A new session makes the peer resend the entries that we skipped.
         self.sessions
@@ -400,6 +416,7 @@ impl Live {
         {
             return Ok(());
         }
+
         relationship.state = PeerState::Paired;
         relationship.since = tx.wall();
         relationship.save(tx);
@@ -429,10 +446,12 @@ impl Live {
         let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else {
             return Ok(());
         };
+
         let asked = (read.grant, read.selector, read.record);
         if asked != (body.grant, body.selector, body.record) {
             return Err(Misbehaviour::NotAllowed.into());
         }
+
         let peer = relationship.petname.clone();
         let path = read.path.clone();
         let answer = match body.outcome {
@@ -449,6 +468,7 @@ impl Live {
                 Err(Refusal::TooManyReads { peer, path, most })
             }
         };
+
         self.heard.push(Heard::Served {
             nonce: body.nonce,
             answer: Box::new(answer),

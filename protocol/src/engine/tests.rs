@@ -72,6 +72,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
         else {
             panic!("an invitation");
         };
+
         Invitation::parse(&text)
             .unwrap()
             .addresses()
@@ -79,10 +80,12 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
             .map(multiaddr)
             .collect()
     };
+
     let [all, itself, outside] =
         ["0.0.0.0", "127.0.0.1", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
     assert_eq!(named(&[&all, &itself, &outside]), [outside]);
     assert_eq!(named(&[&itself]), [itself], "there is no other");
+
     let [line, world] = ["fe80::7", "2001:db8::7"].map(|host| format!("/ip6/{host}/tcp/4001"));
     assert_eq!(named(&[&line, &world]), [world]);
     let [first, second] = [7, 8].map(|host| format!("/ip4/192.0.2.{host}/tcp/4001"));
@@ -152,6 +155,7 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
     let before = written(&mut ours);
     let [itself, home, train] =
         ["127.0.0.1", "192.0.2.7", "198.51.100.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
+
     for addresses in [
         vec![itself.clone()],
         vec![itself.clone(), home],
@@ -160,11 +164,13 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
     ] {
         ours.takes(Event::Listening { addresses });
     }
+
     listens(&mut ours, vec![itself.clone(), train.clone()]);
     assert_eq!(
         (written(&mut ours) - before, told(&mut ours, id).addresses),
         (1, vec![train.clone()])
     );
+
     listens(&mut ours, vec![itself]);
     assert_eq!(
         (written(&mut ours) - before, told(&mut ours, id).addresses),
@@ -209,6 +215,7 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
         .to_vec();
     let id = peer.ours;
     let addresses = here.clone();
+
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
         relationship.told_profile = Some(Profile {
@@ -217,6 +224,7 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
         });
         relationship.save(tx);
     });
+
     let calls = |effects: Vec<Effect>| {
         effects
             .iter()
@@ -228,6 +236,7 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
         0,
         "its network is not up"
     );
+
     ours.takes(Event::Listening {
         addresses: here[..1].to_vec(),
     });
@@ -283,6 +292,7 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
                 }
             }
         });
+
         if moves {
             ours.takes(Event::Listening {
                 addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()],
@@ -322,6 +332,7 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
     peer.claims(&mut ours, &Body::Profile(found), None).unwrap();
     ours.loses(&peer);
     let mut tried = Vec::new();
+
     for _ in 0..5 {
         ours.late += Duration::from_secs(600);
         for effect in ours.takes(Event::Tick).effects {
@@ -409,6 +420,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     ours.is_cut_off();
     ours.late = 22 * DAY;
     assert_eq!(view(&mut ours).last_seen, Some(met.after(21 * DAY)));
+
     ours.does(command::RevokePeer {
         peer: "one".to_owned(),
         selectors: Vec::new(),
@@ -418,6 +430,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
         limit: 9,
         after: None,
     };
+
     let Ok(Some(grants)) = ours.does(view::Grants {
         direction: None,
         peer: None,
@@ -434,6 +447,7 @@ fn the_lease_that_is_shown_for_a_peer_is_the_first_to_end() {
     let (Body::Granted(long), payload) = granted(GrantId::from_bytes([7; 16])) else {
         panic!("a grant")
     };
+
     let short = Granted {
         grant: GrantId::from_bytes([8; 16]),
         lease_ms: Some(60_000),
@@ -443,6 +457,7 @@ fn the_lease_that_is_shown_for_a_peer_is_the_first_to_end() {
         peer.claims(&mut ours, &Body::Granted(grant), Some(&payload))
             .unwrap();
     }
+
     let shown = view(&mut ours);
     assert_eq!(
         shown.lease_until,
@@ -554,6 +569,7 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
             .is_some(),
         "it opens"
     );
+
     let id = peer.ours;
     let purge = ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().purge);
     assert_eq!(purge, Purge::Confirmed);
@@ -575,6 +591,7 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
         sets(&mut ours, CITY, "Paris");
         lends(&mut ours, &peer, CITY);
         let id = peer.ours;
+
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             let own = log::own(tx, &relationship).unwrap();
@@ -610,6 +627,7 @@ fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_o
             .any(|effect| matches!(effect, Effect::ReplaceVault)),
         "the vault has the new key"
     );
+
     ours.starts_again();
     sets(&mut ours, CITY, "Lyon");
     let old = ours.sees(|tx| {
@@ -620,6 +638,7 @@ fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_o
     for _ in 0..50 {
         ours.works();
     }
+
     let opened = ours.sees(|tx| {
         old.iter()
             .filter(|(key, stored)| tx.reseal(key, stored).is_ok())
@@ -640,6 +659,7 @@ fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_ov
         ours.sees(|tx| delivery::count_due(tx, &Grant::all_open(tx).unwrap(), most).unwrap())
     };
     assert_eq!(due(&mut ours, 9), 0);
+
     lends(&mut ours, &one, "transaction/*/amount");
     assert_eq!(due(&mut ours, 9), 1);
     sets(&mut ours, CITY, "Paris");

@@ -50,11 +50,13 @@ impl Live {
             } else {
                 Duration::ZERO
             };
+
         for (session, peer, guest) in leaving {
             if guest == Guest::Older {
                 self.hang_up(peer);
                 continue;
             }
+
             // The jitter keeps those who came together from returning together.
             let longest = u32::try_from(longest_absence(tx, peer)?.as_secs())
                 .expect("it is six hours at most");
@@ -123,6 +125,7 @@ fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
     if !capabilities::peer_reads(tx, peer, (Dismissal::KIND, 1), &Extras::default())? {
         return Ok(Guest::Older);
     }
+
     let is_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
     Ok(if Grant::open_with(tx, peer)?.iter().any(is_live) {
         Guest::ReadLive

@@ -229,6 +229,7 @@ impl Waits {
                 }
             }
         }
+
         self.reply_to(tx, Wait::is_over);
         let lost: Vec<[u8; 16]> = self
             .reads
@@ -307,6 +308,7 @@ impl Waits {
         if !get.views.iter().all(Option::is_some) {
             return None;
         }
+
         let get = self.gets.remove(&read.get)?;
         tx.reply(
             get.ticket,
@@ -416,6 +418,7 @@ mod tests {
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         let mut waits = Waits::default();
+
         ours.sees(|tx| {
             let answer = command::Remove::output(1);
             waits.tell(
@@ -426,6 +429,7 @@ mod tests {
             );
             waits.arrived(tx, one, 5);
         });
+
         let told = waits
             .waits
             .iter()

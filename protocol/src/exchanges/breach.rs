@@ -50,6 +50,7 @@ impl Task for Tell {
         {
             return Err(Refusal::BadBreach {}.into());
         }
+
         Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
         let page = Relationship::page(tx, self.after, AT_ONCE)?;
         let mut names = Vec::new();
@@ -61,6 +62,7 @@ impl Task for Tell {
             if self.dry_run {
                 continue;
             }
+
             for some in touched.chunks(SELECTORS_MAX) {
                 let notice = Notice::Breach {
                     touched: some.to_vec(),
@@ -98,6 +100,7 @@ impl Tell {
                 }
             }
         }
+
         touched.sort();
         Ok(touched)
     }
@@ -131,11 +134,13 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
     else {
         return Ok(());
     };
+
     let mut touched = Vec::new();
     for (id, place) in named {
         let grant = Grant::find_as(tx, peer.id, *id, Direction::Given)?;
         touched.extend(grant.and_then(|grant| Some((*id, grant.lent(*place)?.selector.clone()))));
     }
+
     let kept = tx.scan::<Breach>(&prefix(peer.id), None, KEPT_MAX)?;
     if touched.is_empty()
         || kept
@@ -144,11 +149,13 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
     {
         return Ok(());
     }
+
     if let Some((oldest, _)) = kept.iter().min_by_key(|(_, one)| (!one.is_done, one.at))
         && kept.len() == KEPT_MAX
     {
         tx.delete(oldest);
     }
+
     let mut id = [0; 16];
     let at = tx.wall();
     tx.rng.fill_bytes(&mut id);
@@ -207,6 +214,7 @@ impl Task for List {
             {
                 lent.extend(grant.selectors_at(&grant.live_selectors()));
             }
+
             for (key, breach) in notices {
                 let is_touched = |one: &&Selector| {
                     breach
@@ -224,6 +232,7 @@ impl Task for List {
                 });
             }
         }
+
         views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
         Ok(views)
     }

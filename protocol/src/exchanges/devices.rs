@@ -141,6 +141,7 @@ impl DeviceRow {
         if former == self.ours {
             return Ok(());
         }
+
         for field in former
             .into_iter()
             .filter(|field| !self.ours.contains(field))
@@ -268,6 +269,7 @@ impl EntryHandler for DeviceEntry {
                 },
             ),
         }
+
         watch_event::of_peer(tx, peer, "device");
         Ok(())
     }
@@ -290,6 +292,7 @@ fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
     else {
         return Ok(());
     };
+
     let places = grant.live_selectors();
     take_back(tx, &holder, &mut grant, &places)?;
     let places = places.into_iter().map(usize::from).collect();

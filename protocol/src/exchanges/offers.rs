@@ -89,6 +89,7 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
             at,
         }));
     }
+
     chosen_by.sort_by_key(|one| std::cmp::Reverse(one.at));
     let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
     for place in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
@@ -100,6 +101,7 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
             None => markets.push((place.market.clone(), place.is_posted)),
         }
     }
+
     let (wish, peer) = match own.audience {
         Audience::Everybody => (None, None),
         Audience::Stranger { wish } => (Some(wish), None),
@@ -109,6 +111,7 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
             ..
         } => (Some(shown), Relationship::find(tx, relationship)?),
     };
+
     let is_delivered = peer
         .as_ref()
         .map_or(Ok(false), |peer| following::has_all(tx, peer))?;
@@ -144,6 +147,7 @@ impl Task for Publish {
         if self.0.areas.is_empty() {
             return Err(Refusal::OfferWithoutArea {}.into());
         }
+
         let mut own = OwnOffer::new(tx, self.0, Audience::Everybody, Timestamp::default())?;
         let standing = OwnOffer::standing(tx)?;
         let full = standing.len() >= STANDING_MAX;
@@ -156,6 +160,7 @@ impl Task for Publish {
             }
             .into());
         }
+
         posting::sign_standing(tx, &mut own)?;
         standing::put_up(tx, &own, former)?;
         Ok(view(tx, own)?)
@@ -184,6 +189,7 @@ fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
             }
         }
     }
+
     own.save(tx);
     Ok(own)
 }
@@ -237,6 +243,7 @@ impl Task for List {
         let Listing { items, next } = self.0.cut(newest.into_iter(), |own| {
             own.offer.issued.as_millis().to_string()
         });
+
         Ok(Listing {
             items: items
                 .into_iter()
@@ -267,6 +274,7 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     let Some(mut own) = OwnOffer::find(tx, id)? else {
         return Ok(());
     };
+
     if own
         .outgoing
         .take_if(|outgoing| outgoing.until <= tx.wall())

@@ -124,6 +124,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
         relationship.erase(tx)?;
         return Ok(());
     }
+
     let was_closed = relationship.state == PeerState::Closed;
     let written = log::own(tx, relationship)?.next;
     for mut grant in Grant::with(tx, relationship.id)? {
@@ -148,6 +149,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
             }
         }
     }
+
     suspended::forget(tx, relationship.id)?;
     relationship.state = PeerState::Closed;
     relationship.save(tx);
@@ -157,6 +159,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     if !was_closed {
         crate::exchanges::devices::blocked_there(tx, relationship)?;
     }
+
     // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause
     // another.
     if !was_closed || log::own(tx, relationship)?.next > written {

@@ -67,6 +67,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     if !due {
         return Ok(());
     }
+
     let secret = XWingSecret::generate(tx.rng);
     let generation = relationship.speaks + 1;
     let route = RouteId::random(tx.rng);
@@ -186,6 +187,7 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     if !due || relationship.state != PeerState::Paired {
         return Ok(());
     }
+
     if let Some(Rekey {
         generation,
         my_route,
@@ -264,6 +266,7 @@ fn finish(
     let RekeyStage::Started { secret } = &rekey.stage else {
         return Err(Misbehaviour::NotAllowed.into());
     };
+
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
     let finish = say(
@@ -273,6 +276,7 @@ fn finish(
         RekeyStep::Finish { ciphertext },
     )?;
     let said = [rekey.said.as_slice(), heard, &finish].concat();
+
     let keys = take_up(
         tx,
         relationship,
@@ -283,6 +287,7 @@ fn finish(
         &said,
     )?;
     log::change_own_chain(tx, relationship, keys.mine)?;
+
     relationship.rekey = Some(Rekey {
         generation: rekey.generation,
         my_route: rekey.my_route,
@@ -311,6 +316,7 @@ fn done(
     else {
         return Err(Misbehaviour::NotAllowed.into());
     };
+
     let for_scanner = decapsulate(secret, ciphertext)?;
     let said = [rekey.said.as_slice(), heard].concat();
     let routes = (rekey.my_route, *their_route);
@@ -357,6 +363,7 @@ fn take_up(
     );
     let keys = next.schedule();
     let role = relationship.side.role();
+
     // Both sides use the previous generation by now. A session can outlive many rotations, so older
     // keys are dropped here too.
     incarnation::forget_routes(tx, relationship, relationship.speaks)?;
@@ -396,6 +403,7 @@ pub(crate) fn proved(
     {
         return Ok(());
     }
+
     incarnation::forget_routes(tx, relationship, generation)?;
     relationship
         .key_sets
@@ -477,6 +485,7 @@ mod tests {
             log::own(tx, &relationship).unwrap().next - 1
         });
         peer.says_entry(&mut ours, start);
+
         let finish = peer.step(|tx, relationship| {
             let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1)
                 .unwrap()
@@ -490,6 +499,7 @@ mod tests {
         else {
             panic!("the inviter's last word: {finish:?}")
         };
+
         let keys = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             let Some(Rekey {
@@ -505,6 +515,7 @@ mod tests {
             else {
                 panic!("it replied")
             };
+
             let for_scanner = decapsulate(secret, ciphertext).unwrap();
             let said = [said.as_slice(), &finish.encode()].concat();
             RelationshipSecret::next(

@@ -173,6 +173,7 @@ impl Request {
                 crate::sharing::audit::erase(tx, self.relationship)?;
             }
         }
+
         if !self.is_ours && !matches!(step.step, Step::Received | Step::Withdrawn) {
             crate::sharing::audit::note_deed(
                 tx,
@@ -180,6 +181,7 @@ impl Request {
                 crate::model::audit::Deed::Answered,
             );
         }
+
         match step.step {
             Step::Received => self.body.received = Some(step.at),
             Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),
@@ -188,6 +190,7 @@ impl Request {
         if tx.wall() < self.answer_due() {
             self.alarm = Alarm::AnswerDue;
         }
+
         if let Some(until) = self.proof_until() {
             Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
             self.answer_key = None;
@@ -203,6 +206,7 @@ impl Request {
                 None => Slot::Secret.shred(tx, self.key())?,
             }
         }
+
         self.save(tx);
         Ok(())
     }
@@ -412,6 +416,7 @@ impl Case for Request {
                 ]
             }
         };
+
         steps.iter().flatten().try_for_each(|step| {
             let is_answer = matches!(step.step, Step::Done | Step::Partly);
             log::append_with(

@@ -128,6 +128,7 @@ fn is_about(thing: &str, selector: &Selector) -> bool {
     if id == "me" && (thing == field || thing == sort_of(selector)) {
         return true;
     }
+
     wanted.next() == Some(kind)
         && wanted
             .next()
@@ -148,6 +149,7 @@ pub(crate) fn decide(
     if peer.their_profile.kind == NodeKind::Agent || peer.state != PeerState::Paired {
         return Ok(None);
     }
+
     let mut rules = Rule::all(tx)?;
     rules.sort_by_key(|(_, rule)| rule.lends);
     for (id, rule) in rules.into_iter().filter(|(_, rule)| rule.applies_to(ask)) {

@@ -269,6 +269,7 @@ impl EntryHandler for Said {
             watch_event::of_peer(tx, peer, "message");
             return Ok(feed::moved(tx, peer.id)?);
         }
+
         if peer.may_be_told() {
             log::append(
                 tx,

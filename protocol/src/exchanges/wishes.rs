@@ -133,6 +133,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
             has_arrived,
         });
     }
+
     let markets = match &wish.publication {
         Some(publication) if wish.is_open(tx.wall()) => publication
             .boxes
@@ -141,6 +142,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
             .collect::<Vec<_>>(),
         _ => Vec::new(),
     };
+
     let state = match &wish.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
         _ if !wish.is_open(tx.wall()) => WishState::Closed,
@@ -150,6 +152,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         _ if markets.is_empty() && sent.is_empty() => WishState::Private,
         _ => WishState::Queued,
     };
+
     let deal = wish.deal.map(|deal| {
         let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
         let offer = deal.offer.view(tx, true)?;
@@ -162,6 +165,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
             state: deal.state,
         })
     });
+
     let WishRow {
         id,
         text,
@@ -176,6 +180,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         ..
     } = wish;
     let deal = deal.transpose()?;
+
     Ok(WishView {
         id,
         text,
@@ -223,14 +228,17 @@ impl Task for Add {
         if about::is_companys(tx)? {
             return Err(Refusal::OnlyPeopleWish {}.into());
         }
+
         Refusal::check_length("text", &text, TEXT_MAX_BYTES)?;
         if text.trim().is_empty() {
             return Err(Refusal::WishWithoutText {}.into());
         }
+
         let until = until.unwrap_or(now.after(WISH_LIFETIME_MAX));
         if until <= now || until.since(now) > WISH_LIFETIME_MAX + Duration::from_secs(86_400) {
             return Err(Refusal::BadWishEnd {}.into());
         }
+
         let terms = terms
             .map(|name| sets::named(tx, &name).map(|set| set.name))
             .transpose()?;
@@ -241,6 +249,7 @@ impl Task for Add {
             }
             .into());
         }
+
         if all.len() >= KEPT_MAX {
             // One whose box still has to be closed goes last.
             let ended = all.iter().filter(|wish| wish.ended.is_some());
@@ -249,6 +258,7 @@ impl Task for Add {
                 .map(|old| old.remove(tx))
                 .transpose()?;
         }
+
         let wish = WishRow {
             id: IntentId::random(tx.rng),
             text,
@@ -319,6 +329,7 @@ impl Task for Cancel {
             }
             .into());
         }
+
         deal::give_up(tx, &mut wish, Failure::Cancelled)?;
         wish.save(tx);
         view(tx, wish)

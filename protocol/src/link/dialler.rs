@@ -115,6 +115,7 @@ impl Dialler {
                 return;
             }
         }
+
         let calls = self.rounds.saturating_mul(CALLS_A_TURN);
         self.wanted.entry(peer).or_insert(Wanted {
             calls,
@@ -144,6 +145,7 @@ impl Dialler {
         if self.wanted.len() >= TURNS_MAX {
             self.make_room();
         }
+
         let is_first = self.last_turn.is_none();
         let mut is_last = next.len() < TURNS_MAX;
         for peer in next {
@@ -154,6 +156,7 @@ impl Dialler {
             self.want(*peer, running);
             self.last_turn = Some(*peer);
         }
+
         self.next_turn = match (is_first, is_last) {
             (true, true) => None,
             (false, true) => Some(running + LONGEST),
@@ -203,6 +206,7 @@ impl Dialler {
         if self.dials.len() >= DIALS_MAX {
             return None;
         }
+
         let due = self
             .wanted
             .iter_mut()
@@ -398,6 +402,7 @@ impl Dialler {
             } else {
                 contact.brief = contact.brief.saturating_add(1);
             }
+
             contact.visit = None;
             let wait = backoff(contact.failures, rng);
             // One dropped connection is retried soon. Repeated drops get the full backoff.
@@ -547,6 +552,7 @@ pub(super) mod tests {
                 "{failures} failures: {wait} ms"
             );
         }
+
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
@@ -558,11 +564,13 @@ pub(super) mod tests {
             dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
         assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
+
         for in_order in [false, true] {
             dialler.reached(peer, Duration::ZERO);
             assert_eq!(dialler.next_at(), None, "connected");
             dialler.lost(peer, BRIEF, &mut rng);
             assert!(dialler.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
+
             for _ in 0..6 {
                 dialler.connected(peer);
                 if in_order {
@@ -603,6 +611,7 @@ pub(super) mod tests {
             wait = fails(&mut dialler, now);
         }
         assert!(wait >= LONGEST / 2);
+
         now += FIRST;
         dialler.hurry(peer, now);
         for _ in 0..12 {
@@ -632,6 +641,7 @@ pub(super) mod tests {
             (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
             (None, 1)
         );
+
         dialler.hurry_all(now.running, &mut rng);
         assert_eq!(
             (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
@@ -663,6 +673,7 @@ pub(super) mod tests {
         for number in 1..=5 {
             dialler.want(peer(number), Duration::from_secs(60 - u64::from(number)));
         }
+
         for number in (1..=5).rev() {
             assert_eq!(
                 dialler.take_due(Duration::from_secs(60)),
@@ -677,6 +688,7 @@ pub(super) mod tests {
         for number in 1..=20 {
             dialler.want(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
         }
+
         let mut calls = 0;
         while let Some(peer) = dialler.take_due(Duration::ZERO) {
             calls += 1;
@@ -718,6 +730,7 @@ pub(super) mod tests {
             .map(|one| RelationshipId::from_bytes(one.to_be_bytes()))
             .collect();
         let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
+
         for first in [0, 1] {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
             assert_eq!(dialler.turn_of(peers[0]), first);

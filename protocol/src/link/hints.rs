@@ -53,10 +53,12 @@ impl Hints {
         let Some(cursor) = self.cursor else {
             return Ok(false);
         };
+
         let page = Relationship::hint_keys(tx, cursor, PAGE)?;
         for (id, row) in &page {
             self.add(*id, &row.key.key(), row.side, hour);
         }
+
         self.cursor = if page.len() < PAGE {
             None
         } else {
@@ -84,6 +86,7 @@ impl Hints {
         if self.tags.contains_key(&present) {
             return;
         }
+
         let place =
             u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
         self.peers.push(id);
@@ -101,6 +104,7 @@ impl Hints {
         let Some(id) = self.whose(hint.tag) else {
             return Ok(None);
         };
+
         for key in [Key::hint_key(id), Key::former_hint_key(id)] {
             if tx
                 .get::<HintKeyRow>(&key)?
@@ -125,6 +129,7 @@ impl Hints {
         if self.taken.len() >= KEPT {
             self.taken.retain(|_, last| hint::is_fresh(*last, now));
         }
+
         let is_new = match self.taken.get(&id) {
             Some(last) => expires > *last || !hint::is_fresh(*last, now),
             None => self.taken.len() < KEPT,
@@ -150,6 +155,7 @@ impl Hints {
         if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
             return Ok(None);
         }
+
         let bytes = hint::encode(
             &relationship.key_to_hint(tx)?,
             relationship.side == Side::Inviter,
@@ -178,6 +184,7 @@ fn within_bounds(
     if last.len() >= KEPT {
         return false;
     }
+
     last.insert(relationship, running);
     true
 }
@@ -248,6 +255,7 @@ mod tests {
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
         let seen = ours.sees(|tx| honest(tx));
         assert_eq!(ours.sees(|tx| hints.heard(tx, &seen).unwrap()), Some(id));
+
         ours.late += 2 * HINT_EVERY;
         ours.sees(|tx| {
             assert_eq!(hints.heard(tx, &seen).unwrap(), None, "a replay");

@@ -57,6 +57,7 @@ fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(was) = tx.before::<OwnLog>(key)? else {
         return Ok(());
     };
+
     if was.log != now.log {
         assert!(
             ended(tx, key, was.log)?,
@@ -80,6 +81,7 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(was) = tx.before::<TheirLog>(key)? else {
         return Ok(());
     };
+
     if was.log != now.log {
         assert!(
             ended(tx, key, was.log)?,
@@ -88,6 +90,7 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         return Ok(());
     }
     assert!(now.next >= was.next, "I4: a peer's log went back");
+
     let height = |log: &TheirLog| log.head.map(|head| (head.sequence, head.at));
     let was = height(&was);
     let now = height(&now);
@@ -109,6 +112,7 @@ fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(was) = tx.before::<Grant>(key)? else {
         return Ok(());
     };
+
     let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
         let is_known = tx.has(&Key::relationship(was.relationship))?;
         assert!(!is_known, "I2: a grant is dropped while its peer is known");
@@ -118,6 +122,7 @@ fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         was.ended.is_none() || now.ended.is_some(),
         "I2: a grant that ended goes on"
     );
+
     let forgotten = was.selectors.iter().zip(&now.selectors);
     let forgotten = forgotten
         .filter(|(was, now)| was.taken_back.is_some() && now.taken_back.is_none())
@@ -126,6 +131,7 @@ fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         forgotten == 0,
         "I2: it is forgotten that a selector was taken back"
     );
+
     let same = was.direction == now.direction
         && was.agreement == now.agreement
         && was
@@ -146,6 +152,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(row) = tx.get::<FlightRow>(key)? else {
         return Ok(());
     };
+
     if tx
         .before::<FlightRow>(key)?
         .is_some_and(|was| was.grant == row.grant)
@@ -154,6 +161,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         // payload.
         return Ok(());
     }
+
     let log = LogId::from_bytes(key.sixteen(0));
     let sequence = key.number(16);
     let Some(ShownRow {
@@ -162,6 +170,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     else {
         panic!("I1: something is lent under no grant");
     };
+
     let is_theirs = tx
         .get::<OwnLog>(&Key::own_log(id))?
         .is_some_and(|own| own.log == log);
@@ -214,6 +223,7 @@ pub(crate) fn may_leave(
     {
         return Ok(relationship.frozen.is_none());
     }
+
     if flight.is_none()
         && let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)?
     {
@@ -223,6 +233,7 @@ pub(crate) fn may_leave(
         // While values are paused, the reader may be a thief with a backup.
         return Ok(relationship.frozen.is_none() && relationship.doubts.paused_until.is_none());
     }
+
     let flight = flight.expect("I1: something would leave under no grant");
     Ok(lends(tx, relationship.id, flight.grant)?.is_active(tx.wall()))
 }

@@ -142,6 +142,7 @@ impl Keeper {
         if is_stored {
             self.shares.charge(flight.peer, flight.size_bytes, running);
         }
+
         self.change(flight.peer, |plan| {
             (plan.is_in_flight, plan.failures) = (false, failures)
         });
@@ -217,6 +218,7 @@ mod tests {
         let mut posted_bytes = 0;
         let day = Duration::from_secs(86_400);
         keeper.plan(peer, Duration::ZERO);
+
         while let Some(now) = keeper.next_at().filter(|at| *at < day) {
             keeper.take_due(now).unwrap();
             keeper.posting(OutboundId(1), flight, 0, now);

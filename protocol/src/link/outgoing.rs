@@ -30,6 +30,7 @@ pub(crate) fn entries(
         let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else {
             break;
         };
+
         // A payload that may no longer leave is dropped. The entry itself is still sent.
         if !entry.payload.is_empty()
             && (relationship.state == PeerState::Frozen
@@ -37,6 +38,7 @@ pub(crate) fn entries(
         {
             entry.payload.clear();
         }
+
         bytes += entry.size_bytes();
         if bytes > budget.bytes && !(entries.is_empty() && budget.takes_one) {
             break;

@@ -137,6 +137,7 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
+
         self.stirred.push(id);
         let first = !session.proved;
         session.proved = true;
@@ -226,6 +227,7 @@ impl Sessions {
         else {
             return;
         };
+
         session.challenged.get_or_insert(session.counter);
         session.wanted = true;
         self.newest.insert(peer, id);
@@ -281,6 +283,7 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
+
         session.objection = Some(objection);
         session.proved = false;
         let peer = session.relationship;
@@ -367,6 +370,7 @@ impl Sessions {
         else {
             return;
         };
+
         self.requests.retain(|_, (request, _)| *request != id);
         let was_newest = self.newest.get(&relationship) == Some(&id);
         if was_newest {
@@ -382,11 +386,13 @@ impl Sessions {
                 self.newest.insert(relationship, other);
             }
         }
+
         // Messages in flight in this session may be lost. A request in the remaining one shows what
         // has to be resent.
         if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
             remaining.wanted = true;
         }
+
         let gone = (was_newest && !self.is_live(relationship)).then_some(relationship);
         self.ended.push(EndedSession { link, gone });
     }
@@ -551,12 +557,14 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
+
         session.resuming = false;
         if own_began {
             session.have = 0;
             session.sent = 0;
             session.has_peer_position = false;
         }
+
         let relationship = session.relationship;
         self.hellos
             .retain(|_, hello| hello.relationship != relationship);
@@ -583,6 +591,7 @@ impl Sessions {
         let Some(relationship) = Relationship::find(tx, session.relationship)? else {
             return Ok(None);
         };
+
         let own = log::own(tx, &relationship)?;
         let their = log::theirs(tx, &relationship)?;
         let restore = session.generation == RESTORE_GENERATION;
@@ -595,6 +604,7 @@ impl Sessions {
         let first = session.have.max(session.sent) + 1;
         let silent = session.resuming && !waits || session.objection.is_some();
         let is_first_word = answers.is_none() && !session.has_peer_position;
+
         // One entry may exceed the budget. In the first request, only a log's first entry may.
         let bytes = if is_first_word {
             FIRST_BUDGET_BYTES
@@ -613,6 +623,7 @@ impl Sessions {
         session.sent = first - 1 + entries.len() as u64;
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
         session.renewed = tx.now.running;
+
         let plain = if let Some(objection) = session.objection {
             objection.to_bytes()
         } else if restore {
@@ -623,6 +634,7 @@ impl Sessions {
             } else if session.resuming {
                 sync = Sync::nothing();
             }
+
             let offer = match incarnation {
                 Some(incarnation) if waits || !session.resuming => incarnation.offer(own.log),
                 _ => None,
@@ -638,6 +650,7 @@ impl Sessions {
             "a sync message of {} bytes",
             plain.len()
         );
+
         let message = match answers {
             Some(counter) => {
                 let sealed =
@@ -654,6 +667,7 @@ impl Sessions {
                 if let Some(outbound_id) = outbound_id {
                     self.requests.insert(outbound_id, (id, counter));
                 }
+
                 let sealed =
                     session
                         .keys
@@ -675,6 +689,7 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
+
         // The peer may name any number, if it lies or our home is an older copy.
         let have = have.min(next.saturating_sub(1));
         let progress = have > session.have || !session.has_peer_position;
@@ -685,6 +700,7 @@ impl Sessions {
             session.have = have;
             session.sent = have;
         }
+
         let mut more = session.sent + 1 < next;
         session.have = session.have.max(have);
         more |= progress && session.have + 1 < next;
@@ -717,6 +733,7 @@ impl Sessions {
         {
             return;
         }
+
         if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {
             // The least recently heard peer is evicted. Its stored head still applies.
             if let Some(oldest) = self
@@ -750,15 +767,18 @@ impl Sessions {
             let Some(session) = self.live.get_mut(id) else {
                 continue;
             };
+
             let asks_every = session.lacks_head.then_some(HEAD_ASKED_EVERY);
             let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else {
                 continue;
             };
+
             let due = session.renewed + every;
             if due <= running {
                 session.wanted = true;
                 self.stirred.push(*id);
             }
+
             let due = if due <= running { running + every } else { due };
             next = Some(next.map_or(due, |next| next.min(due)));
         }
@@ -787,6 +807,7 @@ impl Session {
                 dismissal,
             });
         }
+
         let said = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
         } else {

@@ -88,6 +88,7 @@ impl Shares {
         if self.each.len().is_power_of_two() && !self.each.contains_key(&peer) {
             self.each.retain(|_, spent| *spent > running);
         }
+
         let spent = self.each.entry(peer).or_default();
         *spent = running.max(*spent) + each.cost(bytes) * price;
     }

@@ -18,6 +18,7 @@ pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
         }
         _ => return None,
     };
+
     let (transport, port) = match rest[..] {
         ["tcp", port] => (Transport::Tcp, port),
         ["udp", port, "quic-v1"] => (Transport::Quic, port),

@@ -110,6 +110,7 @@ mod tests {
                 answer == ComputedAnswer::IncomeMonthly
             );
         }
+
         let named = |text: &str| {
             ComputedAnswer::named_by(&text.parse().unwrap()).map_err(|refusal| refusal.id())
         };

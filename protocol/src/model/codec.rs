@@ -73,6 +73,7 @@ pub trait Coded: Serialize + DeserializeOwned {
         if bytes.len() > Self::MAX_BYTES {
             return Err(DecodeError::TooLarge);
         }
+
         let (version, body) = bytes
             .split_first_chunk::<2>()
             .ok_or(DecodeError::Malformed)?;
@@ -83,6 +84,7 @@ pub trait Coded: Serialize + DeserializeOwned {
         if version != Self::VERSION {
             return Err(DecodeError::Malformed);
         }
+
         let (value, read): (Self, usize) =
             bincode::serde::decode_from_slice(body, CONFIG).map_err(|_| DecodeError::Malformed)?;
         if read != body.len() || !is_encoding_of(&value, body) {
@@ -153,6 +155,7 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
             )
         })
         .map_err(|_| DecodeError::Malformed)?;
+
     if read < fields.len() {
         Err(DecodeError::Malformed)
     } else {

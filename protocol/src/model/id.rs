@@ -283,6 +283,7 @@ pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
     if letters.len() > LETTERS {
         return None;
     }
+
     let mut number = 0u128;
     for letter in letters.bytes() {
         let digit = DIGITS[usize::from(letter)];
@@ -292,6 +293,7 @@ pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
         // The first letter carries only three bits, so a larger digit overflows.
         number = number.checked_mul(32)? | u128::from(digit);
     }
+
     let missing_bits = 5 * u32::try_from(LETTERS - letters.len()).ok()?;
     let bytes = number
         .checked_mul(1u128.checked_shl(missing_bits)?)?
@@ -324,6 +326,7 @@ mod tests {
             Some(Vec::new()),
             "every id begins so"
         );
+
         for none in [
             "",
             "a-7",
@@ -355,6 +358,7 @@ mod tests {
             abridged(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
             "«\u{a0}g-7zzzzzzz\u{a0}», (g-7zzzzzzz) g-7zzzzzzz."
         );
+
         for whole in [
             format!("copy/{id}/x"),
             format!("{id}.pdf"),

@@ -424,6 +424,7 @@ mod tests {
             MarketUrl::parse("http://127.0.0.1:8080").unwrap().host(),
             "127.0.0.1"
         );
+
         for bad in [
             "",
             "http://market.example",
@@ -447,6 +448,7 @@ mod tests {
                 .iter()
                 .all(|b| Board::parse(b).is_none())
         );
+
         let [france, rhone, paris] =
             ["fr", "FR-69", "FR-75"].map(|area| Area::parse(area).unwrap());
         assert!(france.overlaps(&rhone) && rhone.overlaps(&france) && !rhone.overlaps(&paris));

@@ -159,6 +159,7 @@ impl RecordId {
                         .map(percent_encoding::percent_encode_byte),
                 );
             }
+
             if escaped.len() + next.len() > RECORD_ID_MAX_BYTES {
                 break;
             }

@@ -170,6 +170,7 @@ pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
         file.words.iter().map(|word| format!("_{word}_")).collect()
     });
     let base = field.as_str().split('.').next().unwrap_or_default();
+
     let is_marked = Schema::of(kind).is_some_and(|schema| {
         schema.delicate_except.as_ref().is_some_and(|own| own != id)
             || schema
@@ -279,6 +280,7 @@ mod tests {
                 "check.v1"
             ]
         );
+
         for schema in Schema::all() {
             let names: BTreeSet<_> = schema.fields.iter().map(|field| &field.name).collect();
             assert_eq!(
@@ -297,6 +299,7 @@ mod tests {
                     && !field.en.is_empty()
                     && !field.fr.is_empty())
             );
+
             let mut others = BTreeSet::new();
             for other in schema.fields.iter().flat_map(|field| &field.also) {
                 let name = FieldName::parse(other).unwrap();
@@ -315,6 +318,7 @@ mod tests {
         assert_eq!(type_of("contact", "birthday"), Some(Type::Date));
         assert_eq!(type_of("contact", "birthday_2"), Some(Type::Date));
         assert_eq!(type_of("transaction", "amount"), Some(Type::Decimal));
+
         for no_number in [
             "birthday_",
             "birthday_1",

@@ -114,6 +114,7 @@ impl Decimal {
         if !shaped {
             return None;
         }
+
         let fraction = fraction.trim_end_matches('0');
         let scale = u8::try_from(fraction.len())
             .ok()
@@ -208,9 +209,11 @@ impl Date {
                     b.is_ascii_digit()
                 }
             });
+
         if !shaped {
             return None;
         }
+
         Self::new(
             text[..4].parse().ok()?,
             text[5..7].parse().ok()?,
@@ -281,12 +284,14 @@ impl Moment {
         if !shaped {
             return None;
         }
+
         let hour: i64 = clock[..2].parse().ok()?;
         let minute: i64 = clock[3..5].parse().ok()?;
         let second: i64 = clock[6..].parse().ok()?;
         if hour > 23 || minute > 59 || second > 59 {
             return None;
         }
+
         let mut zone = rest.get(8..)?;
         let mut micros = 0i64;
         if let Some(fraction) = zone.strip_prefix('.') {
@@ -298,6 +303,7 @@ impl Moment {
             micros = format!("{shown:0<6}").parse().ok()?;
             zone = &fraction[digits..];
         }
+
         let offset_minutes = match zone.as_bytes() {
             b"Z" | b"z" => 0,
             [sign @ (b'+' | b'-'), rest @ ..]
@@ -320,6 +326,7 @@ impl Moment {
             }
             _ => return None,
         };
+
         let seconds = days_since_1970(date) * 86_400 + hour * 3600 + minute * 60 + second
             - offset_minutes * 60;
         Self::from_micros(seconds * 1_000_000 + micros)
@@ -393,6 +400,7 @@ impl fmt::Display for Moment {
             clock / 60 % 60,
             clock % 60
         )?;
+
         if micros != 0 {
             let fraction = format!("{micros:06}");
             write!(f, ".{}", fraction.trim_end_matches('0'))?;
@@ -466,6 +474,7 @@ impl Scalar {
             Type::Instant => Moment::parse(trimmed).map(Self::Instant),
             Type::Bytes | Type::List | Type::Map => None,
         };
+
         parsed.ok_or_else(|| ValueError::NotA {
             expected,
             text: shorten(text),
@@ -543,9 +552,11 @@ impl Value {
                     && pairs.windows(2).all(|pair| pair[0].0 < pair[1].0)
             }
         };
+
         if !fits {
             return Err(ValueError::Shape);
         }
+
         let bytes = self.encoded_bytes();
         if bytes > VALUE_MAX_BYTES {
             Err(ValueError::TooLarge { bytes })
@@ -655,6 +666,7 @@ mod tests {
             Value::Map(vec![pair("a"), pair("a")]).checked(),
             Err(ValueError::Shape)
         );
+
         let many = |count: usize| {
             Value::Map(
                 (0..count)

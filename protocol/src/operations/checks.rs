@@ -68,6 +68,7 @@ impl Check {
                 _ => return None,
             }
         }
+
         let written = row.fields.iter().map(|field| field.at).max()?;
         Some(Self {
             record: row.path(),
@@ -151,10 +152,12 @@ fn given(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Che
         .filter_map(|one| Some(one.end?.at))
         .max();
     let mut all = Vec::new();
+
     for row in record::chunk(tx, kind, None, READ_MAX)? {
         let Some(check) = Check::of(&row).filter(|check| Some(check.written) > erased) else {
             continue;
         };
+
         let mut is_theirs = true;
         for field in &row.fields {
             is_theirs &= gift::acceptance::of_field(tx, &check.record, &field.name, &field.source)?

@@ -71,6 +71,7 @@ pub(crate) fn link(
             .into());
         }
     }
+
     let links = Vec::from_iter(
         records
             .iter()
@@ -127,16 +128,19 @@ impl Task for Renumber {
             Label::Account(account) => SetAccount { peer, account }.run(tx)?,
             Label::Customer(customer) => SetCustomer { peer, customer }.run(tx)?,
         };
+
         let now = Chosen::of(tx, id)?;
         if before != now.clone().number() {
             audit::note_deed(tx, id, Deed::Numbered);
         }
+
         let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;
         if let Some(lost) = before.as_deref()
             && is_lost
         {
             unlink(tx, id, lost)?;
         }
+
         let number = now.number();
         let is_named = number != before || number == typed;
         Ok((id, if is_named { number } else { None }))

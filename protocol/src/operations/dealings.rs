@@ -71,6 +71,7 @@ impl Task for DealingsWith {
             .into_iter()
             .map(|request| rights::view(tx, request))
             .collect::<Result<_, _>>()?;
+
         let mut proposals = terms::List {
             peer: Some(self.0),
             state: None,
@@ -91,6 +92,7 @@ impl Task for DealingsWith {
             .map(|number| Chosen::holders(tx, &number))
             .transpose()?
             .unwrap_or_default();
+
         Ok(Dealings {
             asks,
             requests,

@@ -92,15 +92,18 @@ impl Plan {
                     .filter(|one| one.passed_at.is_some()),
             );
         }
+
         if !request.body.right.is_about_records() {
             return Ok(Self {
                 is_only_words: true,
                 ..plan
             });
         }
+
         let own = holdings::own(tx, peer)?;
         let loans = holdings::lent(tx, peer)?;
         let shopping = holdings::shopping(tx, peer)?;
+
         // A typing mistake must not erase what was to be kept.
         for path in keep {
             let all = own
@@ -118,6 +121,7 @@ impl Plan {
                     )
                 })
             };
+
             if !all.any(has) {
                 return Err(Refusal::NothingToKeep {
                     path: path.clone(),
@@ -126,6 +130,7 @@ impl Plan {
                 .into());
             }
         }
+
         let paths = request.body.paths.as_slice();
         match request.body.right {
             Right::Erase => {
@@ -141,6 +146,7 @@ impl Plan {
                         keep
                     },
                 );
+
                 loans
                     .into_iter()
                     .for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
@@ -171,12 +177,14 @@ impl Plan {
                         one.blank_anothers_criteria(tx)?;
                         plan.enclose(holdings::former(tx, peer, &one)?);
                     }
+
                     one.fields
                         .push((FieldName::id(), Value::text(one.record.id.as_str())));
                     labels.enclose(&one.record.kind, &mut one.fields);
                     let pseudonym = peer.pseudonym(&one.record);
                     plan.give.extend(one.items(Some(pseudonym)));
                 }
+
                 for (place, records) in theirs.into_iter().enumerate() {
                     for mut one in records {
                         if !is_access {
@@ -191,6 +199,7 @@ impl Plan {
                             .extend(holdings::as_systems(peer, &system.name, one).items(None));
                     }
                 }
+
                 for (grant, copies) in loans {
                     for copy in copies {
                         let Some(copy) = plan.choose(copy, true, paths, keep) else {
@@ -200,6 +209,7 @@ impl Plan {
                             .extend(holdings::as_copy(peer, &grant, copy).items(None));
                     }
                 }
+
                 for (_, one) in shopping {
                     let chosen = plan.choose(one, false, paths, keep);
                     plan.give
@@ -233,6 +243,7 @@ impl Plan {
             lent,
             kept.names(),
         );
+
         count(
             &mut self.outcome.done,
             &asked.record.kind,
@@ -270,6 +281,7 @@ impl Plan {
                 }
             }
         }
+
         for one in own {
             let fields = one.fields.len();
             if let Some(one) = self.choose(one, false, paths, keep) {
@@ -350,6 +362,7 @@ impl Plan {
                 some.iter().map(|one| &one.path.field),
             );
         }
+
         for Item {
             path, value: new, ..
         } in items
@@ -367,6 +380,7 @@ impl Plan {
                 }),
             }
         }
+
         for some in found.chunk_by(|one, next| one.path.record == next.path.record) {
             let fields = some
                 .iter()
@@ -404,23 +418,27 @@ impl Plan {
             for field in only.iter().flatten() {
                 fields.extend(record::remove(tx, &record, Some(field))?);
             }
+
             tx.removed.push(Gone {
                 record,
                 whose: Whose::Peer(peer.id),
                 fields,
             });
         }
+
         self.erase_shopping
             .into_iter()
             .try_for_each(|thing| thing.erase(tx))?;
         for mut grant in self.give_back {
             give_back::end(tx, peer, &mut grant)?;
         }
+
         for one in self.corrections.into_iter().filter(|one| one.old.is_some()) {
             // It counts as typed, so that importing the old file again does not undo it.
             let written = record::write(tx, &one.path, one.new, SOURCE_TYPED)?;
             tx.received.push(written);
         }
+
         let mut parts = Vec::new();
         for (part, contents) in (0..).zip(Contents::cut(self.give)) {
             let place = Place {
@@ -438,6 +456,7 @@ impl Plan {
             };
             parts.push(sealed.ok_or_else(too_old)?);
         }
+
         Ok(Outcome {
             parts: Parcel::pack(tx, request, parts),
             ..self.outcome
@@ -468,6 +487,7 @@ impl Task for Preview {
         if request.is_ours || request.is_over() {
             return Ok(None);
         }
+
         Plan::of(
             tx,
             &Relationship::load(tx, request.relationship)?,
@@ -508,6 +528,7 @@ impl Task for Fulfil {
         if matches!(step, Step::Done | Step::Partly) && Unreviewed::of(tx)?.systems {
             return Err(Refusal::SystemsUnreviewed {}.into());
         }
+
         let systems = System::all(tx)?;
         let is_only_words =
             !right.is_about_records() && !systems.iter().any(|system| system.answers_rights);
@@ -517,12 +538,14 @@ impl Task for Fulfil {
         if until.is_some_and(|until| until <= tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
         }
+
         let peer = Relationship::load(tx, request.relationship)?;
         // A parcel can be held back until the asker's identity is settled, but an erasure or
         // correction for a thief could not be undone.
         if matches!(right, Right::Erase | Right::Rectify) && parcel::is_withheld(&peer) {
             return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
         }
+
         if Parcel::find(tx, peer.id, request.body.request)?
             .is_some_and(|one| one.transfer() != Transfer::Complete)
         {
@@ -532,6 +555,7 @@ impl Task for Fulfil {
             }
             .into());
         }
+
         let mut plan = Plan::of(tx, &peer, &request, step, &keep)?;
         if !plan.waiting_for.is_empty() {
             // Waiting would not help while the systems are not shown the request.
@@ -544,6 +568,7 @@ impl Task for Fulfil {
             }
             .into());
         }
+
         let mut covered = Covered {
             systems: std::mem::take(&mut plan.systems),
             given_back: Vec::new(),
@@ -553,12 +578,14 @@ impl Task for Fulfil {
                 .given_back
                 .extend(plan.outcome.done.extract_if(.., |tally| tally.lent));
         }
+
         if !plan.is_only_words {
             request.outcome = Some(Outcome {
                 until,
                 ..plan.carry_out(tx, &peer, &request)?
             });
         }
+
         let mut body = Answered {
             explanation: reply.explanation,
             ..request.step(step, tx.wall())
@@ -641,6 +668,7 @@ fn count<'f>(
     if fields.peek().is_none() {
         return;
     }
+
     let place = list
         .binary_search_by(|one| (one.lent, &one.kind).cmp(&(lent, kind)))
         .unwrap_or_else(|place| {

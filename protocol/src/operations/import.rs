@@ -125,6 +125,7 @@ impl Import {
             so_far,
             ..
         } = page;
+
         // The source is stored with every field, so it is truncated.
         let end = (0..=SOURCE_MAX_BYTES.min(source.len()))
             .rev()
@@ -140,6 +141,7 @@ impl Import {
             so_far: ImportSoFar { import, ..so_far },
             ..ImportedView::default()
         };
+
         let done = Imported {
             view,
             written: Vec::new(),
@@ -150,6 +152,7 @@ impl Import {
         let added = Counts::default();
         let wrote = Vec::new();
         let me_tag = tx.record_tag(&me);
+
         Ok(Self {
             import,
             source,
@@ -294,6 +297,7 @@ impl Import {
                         compared.example.get_or_insert((known, value.clone()));
                     }
                 }
+
                 if was_brought {
                     continue;
                 }
@@ -301,12 +305,14 @@ impl Import {
                     writing.note_brought(tx, &name, &value);
                     continue;
                 }
+
                 let value = value.checked();
                 let value = value.map_err(|error| {
                     Refusal::bad_value(&record.field(name.clone()).to_string(), &error)
                 })?;
                 news.push((name, value));
             }
+
             // A changed address must not keep parts of the old one.
             let is_another = news.iter().any(|(name, _)| writing.place(name).is_ok());
             let gone = if is_whole || is_another {
@@ -344,6 +350,7 @@ impl Import {
                     fields: changes.fields,
                 });
             }
+
             let more = writing.finish(tx)?;
             self.added.records += more.records;
             self.added.fields += more.fields;
@@ -402,6 +409,7 @@ impl Import {
                 fields: Vec::new(),
             });
         }
+
         self.done.view.so_far.taken.insert(short(tag));
         self.done.view.written_whole += 1;
         Ok(Taken {
@@ -431,6 +439,7 @@ impl Import {
         if news.is_empty() && gone.is_empty() {
             return Ok(());
         }
+
         // A record that never existed cannot be lent.
         if self.consent == Consent::Missing
             && (!writing.is_new || self.tombstones == Tombstones::Some)
@@ -453,15 +462,18 @@ impl Import {
                     });
                 }
             }
+
             if !held.is_empty() {
                 hold_back(&mut self.done.view, held);
                 return Ok(());
             }
         }
+
         changes.any = true;
         if self.dry_run {
             return Ok(());
         }
+
         for name in gone {
             if let Some(removed) = writing.retire(tx, &name)? {
                 changes
@@ -470,6 +482,7 @@ impl Import {
                 self.done.gone.push(removed);
             }
         }
+
         for (name, value) in news {
             if !writing.is_new {
                 changes.fields.push(writing.change_of(tx, &name));
@@ -493,6 +506,7 @@ impl Import {
                 return;
             }
         }
+
         let is_new = taken.outcome == ImportOutcome::New;
         if view.brought.len() < BROUGHT_MAX {
             view.brought.push(BroughtView {
@@ -642,6 +656,7 @@ impl Writing<'_> {
         if !places::has_lists(&self.record.kind) {
             return left;
         }
+
         let ending = |source: &str| {
             source
                 .rsplit_once('.')
@@ -652,6 +667,7 @@ impl Writing<'_> {
             .flat_map(|slot| &slot.fields)
             .map(|(name, _)| name)
             .collect();
+
         for field in self
             .row
             .fields

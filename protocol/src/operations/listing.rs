@@ -76,6 +76,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.written().0 == 0 || !about::is_companys(tx)? {
         return Ok(());
     }
+
     let shelves = [Request::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
     let is_request = |key: &Key| {
         shelves
@@ -110,11 +111,13 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
             _ => {}
         }
     }
+
     for person in changed.union(&heard) {
         let listed = tx.get::<Listed>(&Key::listed(*person))?;
         let (Some(listed), Some(peer)) = (listed, Relationship::find(tx, *person)?) else {
             continue;
         };
+
         let head_at = log::theirs(tx, &peer)?.head.map(|head| head.at);
         if changed.contains(person)
             || listed
@@ -124,6 +127,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
         {
             feed::moved(tx, *person)?;
         }
+
         if tx.is_changed(&Key::listed(*person))? {
             plan_renewal(tx, &peer)?;
         }
@@ -145,6 +149,7 @@ fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> StoreResu
             )
         })
     };
+
     match (standing(tx.before(key)?), standing(tx.get(key)?)) {
         (before, now) if before == now => return Ok(()),
         (None, _) => feed::did(tx, person, ActivityKind::Joined, Vec::new())?,
@@ -162,6 +167,7 @@ fn plan_renewal(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(listed) = tx.get::<Listed>(&Key::listed(peer.id))? else {
         return Ok(());
     };
+
     let grants = Grant::open_with(tx, peer.id)?;
     let shortest = grants
         .iter()
@@ -171,6 +177,7 @@ fn plan_renewal(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let head = log::theirs(tx, peer)?.head;
     let renewed_from = shortest
         .map(|lease| head.map_or(Timestamp::from_millis(0), |head| head.at.after(lease / 3)));
+
     if renewed_from != listed.renewed_from {
         tx.put(
             &Key::listed(peer.id),

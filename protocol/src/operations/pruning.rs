@@ -200,9 +200,11 @@ fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
             clear(tx, &Key::table(table).and(grant.scoped().as_bytes()))?;
         }
     }
+
     for table in [Table::Readable, Table::Uses] {
         clear(tx, &Key::table(table).and(peer.as_bytes()))?;
     }
+
     for (key, job) in tx.scan_all(&Key::table(Table::Jobs))? {
         if matches!(job, Job::Purge { relationship, .. } if relationship == peer) {
             tx.delete(&key);

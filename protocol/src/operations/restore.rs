@@ -81,12 +81,14 @@ impl Incarnation {
             ));
             tx.delete(&key);
         }
+
         for mut grant in Grant::with(tx, relationship.id)? {
             if !grant.unacknowledged.is_empty() {
                 grant.unacknowledged.clear();
                 grant.save(tx);
             }
         }
+
         crate::exchanges::rights::parcel::recall(tx, relationship.id)?;
         crate::exchanges::threads::recall(tx, relationship)?;
         // The two statements settle what is open, and what is still wanted is sent again.
@@ -190,6 +192,7 @@ pub fn begin(
             signer = Some(restore_key::draw(&mut tx)?);
         }
     }
+
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE {
         page.last().map(|relationship| relationship.id)
@@ -199,6 +202,7 @@ pub fn begin(
     for relationship in page {
         begin_one(&mut tx, relationship, kind, signer.as_ref()).map_err(StepError::into_fault)?;
     }
+
     let (writes, _) = tx.finish();
     Ok((writes, next.map(|after| Cursor { after, signer })))
 }
@@ -277,6 +281,7 @@ pub(crate) fn offered(
     if known && !waits(tx, relationship)? {
         return Ok(Taken::Known);
     }
+
     let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
     // The peer was restored too, and began this log before our backup. Its statement from then
     // still applies.
@@ -296,6 +301,7 @@ pub(crate) fn offered(
         }
         incarnation.renew_theirs(tx, relationship, offer)?;
     }
+
     if relationship.live_seed.is_none() {
         relationship.leave_legacy_keys(tx);
     }
@@ -303,6 +309,7 @@ pub(crate) fn offered(
         incarnation.renewals += 1;
         incarnation.renew_own(tx, relationship)?;
     }
+
     incarnation.waits = false;
     relationship.doubts.objection = None;
     let own = log::own(tx, relationship)?.log;
@@ -357,6 +364,7 @@ fn take_keys(
         .schedule();
     forget_routes(tx, relationship, u32::MAX)?;
     tx.put(&Key::route(incarnation.my_route), &PeerRef(relationship.id));
+
     relationship.key_sets = vec![KeySet {
         generation: 0,
         my_route: incarnation.my_route,
@@ -367,6 +375,7 @@ fn take_keys(
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
     relationship.reserved_keys = Some(ReservedKeys::of(&keys));
     relationship.former_forward = None;
+
     // What was noted of kept messages is about the logs that ended.
     tx.delete(&Key::postings(relationship.id));
     relationship.hint_key = StoredKey::keep(&keys.hint_key);
@@ -426,6 +435,7 @@ mod tests {
                     .and_then(|row| row.offer(own));
                 (relationship, mine.expect("ours begins anew too"))
             });
+
             let (inviter, scanner) = if side == Side::Inviter {
                 (mine, offer())
             } else {
@@ -480,6 +490,7 @@ mod tests {
             relationship.rekeyed_at = Timestamp::from_millis(0);
             rekey::start_if_due(tx, &mut relationship).unwrap();
             assert!(relationship.rekey.is_some());
+
             offered(tx, &mut relationship, &offer()).unwrap();
             rekey::start_if_due(tx, &mut relationship).unwrap();
             kinds::kept_body(

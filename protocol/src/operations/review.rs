@@ -82,6 +82,7 @@ pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
         .into_iter()
         .filter(|login| row.has(login.id))
         .collect();
+
     Ok(Waiting {
         systems: row.systems.then(|| names.collect()),
         keys,
@@ -138,6 +139,7 @@ impl Task for Approve {
             .split_once('-')
             .is_some_and(|(_, letters)| !letters.is_empty());
         fitting.retain(|(shown, _)| has_letters && shown.starts_with(&self.0));
+
         match fitting.as_slice() {
             [] if self.0 == ALL => {
                 row.ids = Vec::new();
@@ -165,6 +167,7 @@ impl Task for Approve {
                 .into());
             }
         }
+
         row.save(tx);
         Ok(waiting(tx)?)
     }

@@ -59,6 +59,7 @@ pub fn page(
         },
     )?;
     let mut long_bytes = 0;
+
     for (row, count) in rows.iter().zip(1..) {
         long_bytes += lend(tx, row, visit)?;
         if count < rows.len() && (count == limit || long_bytes > EXPORT_PAGE_MAX_BYTES) {
@@ -80,6 +81,7 @@ pub fn these(
         if long_bytes > EXPORT_PAGE_MAX_BYTES {
             return Ok(count);
         }
+
         let kind = path.kind.as_str();
         let id = path.id.as_str();
         match record::row_of(tx, path)? {
@@ -115,6 +117,7 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
         };
         let (its_giver, waits) = acceptance::of_field(tx, &path, &field.name, &field.source)?;
         giver = giver.or(its_giver);
+
         fields.push(ScannedField {
             name: field.name.as_str(),
             value,
@@ -123,6 +126,7 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
             waits,
         });
     }
+
     let whose = about::whose(tx, &path)?;
     let customer = if let Whose::Peer(customer) = whose {
         Some(customer)

@@ -140,6 +140,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
     {
         return Ok(());
     }
+
     records::note_changes(tx)?;
     let mut names = BTreeSet::from_iter(std::mem::take(&mut tx.shared));
     names.retain(|name| !tx.adopted.contains(name));
@@ -175,11 +176,13 @@ impl Task for Join {
         } else {
             (names, row.after) = records::page(tx, row.after, LISTED_AT_ONCE)?;
         }
+
         for item in names.iter().filter_map(|name| Known::of(name)) {
             if item.agreed(tx)? == 0 {
                 item.mark(tx);
             }
         }
+
         let is_done = row.is_listed;
         tx.put(
             &Membership::key(),
@@ -234,6 +237,7 @@ impl Task for Unpublished {
                 value,
             });
         }
+
         let is_all = marks.len() < LISTED_AT_ONCE || items.is_empty();
         Ok((items, is_all))
     }
@@ -326,6 +330,7 @@ fn compare(
     if theirs.version == agreed {
         return Ok(());
     }
+
     let is_same = item.value(tx)? == theirs.value;
     if theirs.version < agreed && !is_same {
         // The company's row went back without this shard, and must not bring back a key that was
@@ -334,12 +339,14 @@ fn compare(
         item.mark(tx);
         return Ok(());
     }
+
     if tx.has(&item.mark_key(tx))? {
         tx.delete(&item.mark_key(tx));
         if !is_same {
             outcome.lost.push(theirs.name.clone());
         }
     }
+
     tx.adopted.push(theirs.name.clone());
     let value = Some(theirs.value.as_slice()).filter(|value| !value.is_empty());
     match if is_same {

@@ -415,6 +415,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         if let Some(known) = self.known.get(&id) {
             return Ok(known.clone());
         }
+
         let facts = match Relationship::find(self.tx, id)? {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
@@ -441,6 +442,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         let Some(facts) = self.facts(grant.relationship)? else {
             return Ok(None);
         };
+
         // The lease of our own grant runs from the last head that the peer got, which dates from
         // the last contact.
         let heard = match grant.direction {
@@ -454,6 +456,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         if grant.direction == Direction::Given {
             self.add_status(grant, &mut view)?;
         }
+
         let goes_on = facts.suspended && view.state == GrantState::Active;
         if grant.direction == Direction::Given && (goes_on || suspended::is(self.tx, grant)?) {
             view.state = GrantState::Suspended;
@@ -545,6 +548,7 @@ fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<
             all.push(grant);
         }
     }
+
     let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) =
         all.into_iter().partition(Grant::is_dropped);
     dropped.sort_by_key(|grant| Reverse(grant.ended_at()));
@@ -556,6 +560,7 @@ fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<
             found.push(grant);
         }
     }
+
     found.sort_by_key(|grant| (grant.not_before, grant.id));
     grant_views(tx, &found)
 }
@@ -588,6 +593,7 @@ impl Task for Asks {
         let Listing { items, next } = self.page.of(found, |ask| ask.shown.long());
         let mut peers = Peers::new(tx);
         let mut views = Vec::with_capacity(items.len());
+
         for ask in items {
             views.extend(
                 peers
@@ -633,6 +639,7 @@ pub fn preview(
                         record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
                     columns.extend(fields.into_iter().map(|field| (kind, field)).zip(found));
                 }
+
                 let of_column = columns
                     .get_mut(&(kind, field))
                     .map(mem::take)
@@ -701,6 +708,7 @@ fn entries_since(
             )?);
         }
     }
+
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
     Ok(views)
 }
@@ -724,6 +732,7 @@ fn entries_of(
         let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else {
             break;
         };
+
         // A peer can put any date on an entry, but it wrote the entry after the one of ours that it
         // acknowledges.
         if direction == "received"
@@ -738,6 +747,7 @@ fn entries_of(
         {
             wire.at = ours.at.after(Duration::from_millis(1));
         }
+
         let mut same_as_before = false;
         if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
             let moved = last.replace(profile.clone()).map(|last| Profile {
@@ -746,6 +756,7 @@ fn entries_of(
             });
             same_as_before = moved.as_ref() == Some(profile);
         }
+
         if wanted(wire.at, &body) {
             let mut view = entry(tx, relationship, log, sequence, direction, &wire, &body)?;
             if same_as_before {
@@ -776,6 +787,7 @@ fn entry(
         selectors,
         grant: mut grant_id,
     } = body.line(&names)?;
+
     if let Some(grant) = grant_id
         .map(|grant| names.case::<Grant>(grant))
         .transpose()?
@@ -795,6 +807,7 @@ fn entry(
                 .filter(is_concerned)
                 .map(|one| one.name.as_str()),
         );
+
         let naming = match id {
             _ if named.is_empty() => None,
             "log-granted" => Some(("log-granted-naming", named.join(", "))),
@@ -804,11 +817,13 @@ fn entry(
             }
             _ => None,
         };
+
         if let Some((line, recipients)) = naming {
             id = line;
             facts.push(("recipients", recipients));
         }
     }
+
     let ask = match body {
         Body::Granted(granted) => granted.ask,
         Body::Answered(answered) => Some(answered.ask),
@@ -817,12 +832,14 @@ fn entry(
     if direction == "sent" && Ruled::answered(tx, relationship.id, ask)? {
         facts.push(("by", "rule".to_owned()));
     }
+
     if direction == "received" && matches!(body, Body::Used(_)) {
         let downloaded = usage::downloaded_in(&names, wire)?;
         if !downloaded.is_empty() {
             facts.push(("downloaded", downloaded.join(", ")));
         }
     }
+
     facts.push(("selectors", selectors.join(", ")));
     Ok(EntryView {
         at: wire.at,

@@ -145,11 +145,13 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
     if !is_companys(tx)? {
         return Err(Refusal::AboutUs {}.into());
     }
+
     match word {
         EVERYBODY => return Ok(Whose::Everybody),
         NOBODY => return Ok(Whose::Nobody),
         _ => {}
     }
+
     let mut fitting = Relationship::chosen_as(tx, word)?;
     let letters_min = if origin == Origin::File {
         SHOWN_LETTERS
@@ -159,6 +161,7 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
     if fitting.is_empty() && word.len() >= RelationshipId::PREFIX.len() + letters_min {
         fitting = Relationship::beginning_with(tx, word)?;
     }
+
     let is_pending = !fitting.is_empty();
     fitting.retain(|peer| peer.state != PeerState::Pending);
     fitting.sort_by_key(|peer| peer.since);
@@ -266,6 +269,7 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreRes
     if let Some(key) = among(tx, record, before) {
         tx.delete(&key);
     }
+
     let about = Key::about(tx.record_tag(record));
     match among(tx, record, now) {
         Some(key) => {

@@ -92,6 +92,7 @@ impl Backlog {
                 &Payload(payload.to_vec()),
             );
         }
+
         self.entries.push(entry);
         tx.put(&Key::backlog(self.id), self);
         let mut bytes = 0;
@@ -124,6 +125,7 @@ impl Backlog {
                 self.entries.push(entry);
             }
         }
+
         match (removed.is_empty(), self.entries.is_empty()) {
             (true, _) => {}
             (false, true) => tx.delete(&Key::backlog(self.id)),

@@ -163,6 +163,7 @@ pub(crate) fn shift(
     {
         tx.effect(Effect::Market(Errand::Close(own(gone))));
     }
+
     for new in now.iter().filter(|at| !before.contains(at)) {
         tx.effect(Effect::Market(Errand::Open(own(new))));
     }

@@ -61,12 +61,14 @@ impl Budget {
         let key = Key::budgets(peer.id);
         let mut row: SpentRow = tx.get(&key)?.unwrap_or_default();
         let total = row.0[self as usize].saturating_add(bytes);
+
         // The holder allows one period more than the lender uses, since their clocks differ.
         let periods = terms_since_pairing(tx, peer) + u128::from(self == Self::TheirGrants);
         if total > grown(PEER_BUDGET_BYTES, periods) {
             tx.note(Note::Reached(Limit::PeerBudget, Some(peer.id)));
             return Ok(None);
         }
+
         row.0[self as usize] = total;
         tx.put(&key, &row);
         Ok(Some(total))

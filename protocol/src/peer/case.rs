@@ -106,9 +106,11 @@ pub trait Case: Coded + Listed {
         } else {
             self.show_as(short_id::enter(tx, Self::prefix(Shelf::Ids), relationship, id)?.into());
         }
+
         if !Self::DUE_MOVES {
             set_deadline(self, tx);
         }
+
         self.save(tx);
         Ok(())
     }
@@ -163,6 +165,7 @@ pub trait Case: Coded + Listed {
                 }
             }
         }
+
         match fitting.len() {
             0 => Err(Self::not_found(beginning).into()),
             1 => Ok(fitting.remove(0).1),

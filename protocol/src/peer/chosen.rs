@@ -52,12 +52,15 @@ impl Chosen {
         if before == now {
             return Ok(());
         }
+
         for word in before.words() {
             tx.delete(&index(tx, word).and(id.as_bytes()));
         }
+
         for word in now.words() {
             tx.put(&index(tx, word).and(id.as_bytes()), &WordRow);
         }
+
         if now == Self::default() {
             tx.delete(&Key::chosen(id));
         } else {

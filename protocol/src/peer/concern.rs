@@ -69,6 +69,7 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
     {
         concerns.push(Concern::FalseClaim);
     }
+
     if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
         concerns.extend(noted.clock);
         if noted.quota.is_exceeded {
@@ -81,6 +82,7 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
             });
         }
     }
+
     concerns.extend(
         Capabilities::of(tx, peer.id)?
             .too_old

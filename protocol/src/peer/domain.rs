@@ -196,6 +196,7 @@ fn prove(tx: &mut Tx<'_>, name: String, seed: Option<StoredKey>) -> StepResult<(
     let Some(domain) = read_domain(&name) else {
         return Err(Refusal::BadDomain { name }.into());
     };
+
     let seed =
         seed.unwrap_or_else(|| StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()));
     let key = SigningIdentity::from_bytes(seed.bytes())
@@ -304,6 +305,7 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()
     let Some(claim) = claim_of(tx, peer) else {
         return Ok(());
     };
+
     let mut checks = Checks::of(tx, peer.id)?;
     if checks.found(&claim).is_none() {
         if checks.failures == 0 {
@@ -330,6 +332,7 @@ pub(crate) fn unreached(
     let Some(claim) = claim_of(tx, peer) else {
         return Ok(());
     };
+
     let mut checks = Checks::of(tx, peer.id)?;
     let now = tx.wall();
     if checks.is_sought
@@ -340,10 +343,12 @@ pub(crate) fn unreached(
     {
         return Ok(());
     }
+
     let absent = now.since(log::theirs(tx, peer)?.last_seen.unwrap_or(peer.since));
     let wait = untold.map_or((absent / 4).max(REREAD), |ended| {
         (now.since(ended) / 60).max(PRESSED_REREAD)
     });
+
     // A clock that went back must not delay this.
     if checks.fetched > now || now.since(checks.fetched) >= wait.min(DAY) {
         checks.is_sought = true;
@@ -381,6 +386,7 @@ pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing
         (Some(_), Some(Found::NotNamed) | None) => State::Gone,
     };
     let (proven, checked) = checks.proven.unzip();
+
     Ok(proven.or(claim).map(|Claim { domain, key }| Standing {
         domain,
         key,
@@ -417,6 +423,7 @@ impl Task for Due {
         if let Some(name) = self.0 {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
         }
+
         let mut rows = tx.scan_all::<Checks>(&Checks::all())?;
         rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
@@ -513,6 +520,7 @@ impl Task for Checked {
         let Some(mut peer) = Relationship::find(tx, peer)? else {
             return Ok(());
         };
+
         let mut checks = Checks::of(tx, peer.id)?;
         let now = tx.wall();
         let before = checks.found(&claim);
@@ -522,6 +530,7 @@ impl Task for Checked {
             tx.put(&Checks::key(peer.id), &checks);
             return Ok(());
         }
+
         let is_current = claim_of(tx, &peer).as_ref() == Some(&claim);
         if found != Found::NoAnswer {
             let listed = if found == Found::Named && is_current {
@@ -531,12 +540,14 @@ impl Task for Checked {
             };
             note_addresses(tx, &mut peer, &mut checks.shards, &listed);
         }
+
         // No answer neither lifts a denial nor transfers an earlier proof to another claim.
         if found == Found::NoAnswer
             && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed)
         {
             found = Found::NotNamed;
         }
+
         if found == Found::Named {
             checks.has_replaced_key |= checks.is_new_key(&claim);
             let former = checks.proven.replace((claim.clone(), now));
@@ -553,12 +564,14 @@ impl Task for Checked {
             checks.next = now.after(longest.min(RETRY * (1 << checks.failures.min(16))));
             checks.failures = checks.failures.saturating_add(1);
         }
+
         if let Some((proven, _)) = checks.proven.as_ref()
             && found == Found::NotNamed
             && before != Some(found)
         {
             watch_event::of_case(tx, &peer, "domain_gone", &proven.domain);
         }
+
         checks.last = Some((claim, found));
         tx.put(&Checks::key(peer.id), &checks);
         // The peer may have changed its claim while the file was fetched.

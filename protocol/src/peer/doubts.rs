@@ -53,6 +53,7 @@ impl Doubts {
         } else {
             "doubt-rival"
         };
+
         let all = [
             waiting.map(|offer| ("doubt-backup-waits", Some(offer.backup_at))),
             self.rival_at.filter(is_recent).map(|at| (rival, Some(at))),
@@ -71,6 +72,7 @@ impl Doubts {
                 Some(Objection::Replaced) | None => None,
             },
         ];
+
         all.into_iter()
             .flatten()
             .map(|(id, at)| DoubtView { id, at })

@@ -145,6 +145,7 @@ pub(crate) fn hear<T: EntryHandler>(
     let Some(row) = body.allowed(tx, peer)? else {
         return Ok(Verdict::NotAllowed);
     };
+
     let said = Authorized {
         body,
         extras,
@@ -168,6 +169,7 @@ fn state_allows<T: EntryHandler>(
     {
         return Ok(false);
     }
+
     Ok(match peer.state {
         PeerState::Pending => first || T::KIND == Closed::KIND,
         PeerState::Paired | PeerState::Restored => true,

@@ -303,6 +303,7 @@ fn append_draft(
     if !body.is_within_limits || !extras.are_within_limits(body.kind) {
         return Err(Refusal::TooMuchToSay {}.into());
     }
+
     if let Some(version) = body.version
         && !capabilities::peer_reads(tx, relationship.id, (body.kind, version), extras)?
     {
@@ -311,6 +312,7 @@ fn append_draft(
         }
         .into());
     }
+
     let own = own(tx, relationship)?;
     let their = theirs(tx, relationship)?;
     let sequence = own.next;
@@ -328,6 +330,7 @@ fn append_draft(
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
+
     let sealed_body = seal(
         &body_key,
         Domain::EntryBody,
@@ -336,6 +339,7 @@ fn append_draft(
         Padding::Padme,
         tx.rng,
     );
+
     let sealed_payload = payload.map(|payload| {
         let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
         seal(
@@ -347,6 +351,7 @@ fn append_draft(
             tx.rng,
         )
     });
+
     let header = Header {
         log: own.log,
         sequence,
@@ -356,9 +361,11 @@ fn append_draft(
         payload_hash: None,
         payload_bytes: sealed_payload.as_deref().map_or(0, length),
     };
+
     if !header.is_within_limits() {
         return Err(Refusal::TooMuchToSay {}.into());
     }
+
     let signature = relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes());
     keep(
         tx,
@@ -368,12 +375,14 @@ fn append_draft(
         sealed_body,
         &body_key,
     );
+
     if let Some(sealed) = sealed_payload {
         tx.put_raw(
             &Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload),
             sealed,
         );
     }
+
     let own = OwnLog {
         next: sequence + 1,
         last: header.hash(),
@@ -470,6 +479,7 @@ pub fn receive(
     if header.log != their.log {
         return Err(Misbehaviour::NotAllowed.into());
     }
+
     if header.sequence < their.next {
         let kept = pruned::header(tx, relationship.id.scope(their.log), header.sequence)?;
         if kept.is_none_or(|kept| kept.hash() == header.hash()) {
@@ -478,9 +488,11 @@ pub fn receive(
         keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence, entry)?;
         return Ok(Received::Fork);
     }
+
     if header.sequence > their.next {
         return Ok(Received::TooEarly);
     }
+
     if header.previous != their.last {
         // It follows a different header than the one that we verified, so its signer has two
         // histories.
@@ -492,6 +504,7 @@ pub fn receive(
         )?;
         return Ok(Received::Fork);
     }
+
     let (chain, body_key, payload_key) =
         ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), header.sequence);
     let aad = entry_aad(
@@ -501,6 +514,7 @@ pub fn receive(
         header.sequence,
         &their.last,
     );
+
     let plain = open(
         &body_key,
         Domain::EntryBody,
@@ -511,6 +525,7 @@ pub fn receive(
     .map_err(|_| Misbehaviour::Forged)?;
     let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
     let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
+
     let payload = if entry.payload.is_empty() {
         None
     } else {
@@ -530,6 +545,7 @@ pub fn receive(
         );
         Some(opened.map_err(|_| Misbehaviour::Forged)?)
     };
+
     let signature: &[u8; 64] = entry
         .signature
         .as_slice()
@@ -543,6 +559,7 @@ pub fn receive(
         entry.body.clone(),
         &body_key,
     );
+
     let their = TheirLog {
         next: header.sequence + 1,
         last: header.hash(),
@@ -645,6 +662,7 @@ pub fn wire_entry(
     let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
         return Ok(None);
     };
+
     let body = tx
         .get_raw(&Key::entry(log, sequence, EntryPart::Body))?
         .unwrap_or_default();
@@ -654,6 +672,7 @@ pub fn wire_entry(
     if signed.len() != Header::BYTES + 64 {
         return Err(StoreFault::damaged("an entry's header cannot be read"));
     }
+
     let (header, signature) = signed.split_at(Header::BYTES);
     Ok(Some(WireEntry {
         header: header.to_vec(),
@@ -675,6 +694,7 @@ pub fn kept(
     let Some(header) = kept_header(tx, scoped, sequence)? else {
         return Ok(None);
     };
+
     let sealed = tx
         .get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?
         .ok_or_else(damaged)?;
@@ -758,6 +778,7 @@ pub fn receive_head(
     if head.sequence >= their.next {
         return Ok(HeadReceived::Ahead);
     }
+
     let kept = if head.sequence == 0 {
         [0; 32]
     } else if head.sequence + 1 == their.next {
@@ -769,6 +790,7 @@ pub fn receive_head(
     } else {
         return Ok(HeadReceived::Old);
     };
+
     if kept != head.hash {
         keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;
         return Ok(HeadReceived::Fork);
@@ -776,12 +798,14 @@ pub fn receive_head(
     if head.at > tx.wall().after(CLOCK_AHEAD_MAX) {
         return Ok(HeadReceived::FromTheFuture);
     }
+
     if their
         .head
         .is_some_and(|known| head.sequence < known.sequence)
     {
         return Ok(HeadReceived::Lower);
     }
+
     // Requests and answers of one session can overtake each other, so a head below what we verified
     // is only stale. A longer log was signed later, whatever its writer's clock showed.
     let age = (head.sequence, head.at, head.until);
@@ -792,11 +816,13 @@ pub fn receive_head(
     {
         return Ok(HeadReceived::Old);
     }
+
     their.head = Some(KnownHead {
         sequence: head.sequence,
         at: head.at,
         until: head.until,
     });
+
     // This is stored now because a crash skips the end of the session, and the lease shown for the
     // peer depends on it.
     their.last_seen = Some(tx.wall());
@@ -860,6 +886,7 @@ mod tests {
                 sequence,
                 &their.last,
             );
+
             entry.payload = seal(
                 &key,
                 Domain::EntryPayload,
@@ -870,6 +897,7 @@ mod tests {
             );
             receive(tx, &relationship, &entry)
         });
+
         let Ok(Received::New(verified)) = shown else {
             panic!("the signature tells the true value: {shown:?}")
         };
@@ -898,6 +926,7 @@ mod tests {
                 peer.claims(&mut ours, &something, None).unwrap();
                 ours.wrote(peer, &something);
             }
+
             let (mine_now, its_now) = logs(&mut ours, peer.ours);
             let mine_followed = followed(&mine.chain, mine.log, mine.next..mine_now.next);
             let its_followed = followed(&its.chain, its.log, its.next..its_now.next);

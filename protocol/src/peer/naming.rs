@@ -43,6 +43,7 @@ pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> StoreResult<Option<Relati
     if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
         return Ok(None);
     }
+
     let mut peer = Relationship::load(tx, id)?;
     let numbered = free_petname(tx, &word)?;
     peer.set_petname(tx, &numbered);
@@ -59,6 +60,7 @@ pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
         }
         .into());
     }
+
     peer.rename(tx, new)?;
     Ok(Chosen {
         name: Some(new.to_owned()),
@@ -115,6 +117,7 @@ fn to_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<Rela
     if !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
     }
+
     let peer = Relationship::named(tx, peer)?;
     if let Some(label) = label {
         check_account(label)?;

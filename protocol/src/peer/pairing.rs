@@ -155,6 +155,7 @@ impl Pairings {
         if self.pairings.get(id).is_some() {
             return Ok(self.pairings.get_mut(id).expect("it is there"));
         }
+
         let row: InvitationRow = tx
             .get(&Key::invitation(id))?
             .ok_or(Refusal::NoSuchPairing {})?;
@@ -227,6 +228,7 @@ impl Pairings {
             name: ours.wished_petname.clone(),
             customer: ours.customer.clone(),
         };
+
         for word in chosen.words() {
             if let Some(other) = naming::make_way(tx, word)?
                 && let Some(its) = self
@@ -237,6 +239,7 @@ impl Pairings {
                 its.peer = Some(other.petname);
             }
         }
+
         let pairing = self
             .pairings
             .get_mut(id)
@@ -251,6 +254,7 @@ impl Pairings {
         pairing.decline_tags = Some(
             [paired.role, paired.role.other()].map(|by| hmac16(&decline_key, &[&[by.byte()]])),
         );
+
         let new = NewRelationship {
             side: Side::of(paired.role),
             petname: petname.clone(),
@@ -271,6 +275,7 @@ impl Pairings {
         if let Some(seed) = pairing.live_seed.take() {
             relationship.live_seed = Some(seed);
         }
+
         relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
         relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
         relationship.describe(their_profile, &extras, tx.wall());
@@ -283,12 +288,14 @@ impl Pairings {
             request: None,
         });
         let by_offer = pairing.by_offer.then(words);
+
         Arrival {
             ask: pairing.ask.take().map(|ask| *ask),
             by_code,
             by_offer,
         }
         .save(tx, relationship.id);
+
         // After a direct pairing, the boxes of a code may be those of another shard.
         let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
         if is_company
@@ -302,12 +309,14 @@ impl Pairings {
             row.relationship = Some(relationship.id);
             tx.put(&Key::invitation(id), &row);
         }
+
         // Whoever printed a counter code does not know who scans it, so an account would be a lie.
         match (pairing.role, pairing.code) {
             (Role::Scanner, Some(code)) => Arrival::note_scanned(tx, &code, relationship.id),
             (Role::Scanner, None) => pairing.account = extras.get(),
             (Role::Inviter, _) => {}
         }
+
         pairing.relationship = Some(relationship.id);
         pairing.peer = Some(petname);
         pairing.sas = Some(paired.sas);
@@ -317,6 +326,7 @@ impl Pairings {
             // and a refusal must still arrive.
             tx.effect(Effect::Protect { link });
         }
+
         self.go(tx, id, PairingStage::Comparing);
         Ok(())
     }
@@ -326,11 +336,13 @@ impl Pairings {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return;
         };
+
         pairing.stage = stage;
         let over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
         if over && pairing.relationship.is_some() {
             self.compared.extend(pairing.link);
         }
+
         let view = pairing.view(id);
         for (ticket, _) in pairing
             .watchers
@@ -359,12 +371,14 @@ impl Pairings {
         if pairing.stage == PairingStage::Paired {
             return Ok(());
         }
+
         if let Some(relationship) = pairing.relationship
             && let Some(row) = Relationship::find(tx, relationship)?
             && row.state == PeerState::Pending
         {
             row.erase(tx)?;
         }
+
         self.end(tx, id, why);
         Ok(())
     }
@@ -420,9 +434,11 @@ impl Pairings {
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
         }
+
         let found = pairing
             .relationship
             .map(|relationship| (relationship, pairing.link));
+
         // This leaves the other side time to report its own timeout.
         pairing.deadline += STEP_DEADLINE;
         self.go(tx, id, PairingStage::Waiting);
@@ -441,6 +457,7 @@ impl Pairings {
             // alone.
             return Ok(None);
         }
+
         let tell = pairing.decline();
         // Before the words are shown, this cancels the invitation.
         let why = match pairing.stage {
@@ -566,6 +583,7 @@ impl Pairings {
             else {
                 break;
             };
+
             let pairing = self.pairings.get(id).expect("it has a deadline");
             match pairing.stage {
                 PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
@@ -585,6 +603,7 @@ impl Pairings {
                 }
             }
         }
+
         self.shelf.forget_old(tx);
         Ok(())
     }
@@ -641,6 +660,7 @@ mod tests {
             };
             let aad = profile_aad(&transcript, Role::Scanner);
             let mut rng = crate::engine::fixtures::TestRng::default();
+
             let sealed = seal(
                 &key,
                 Domain::PairingMessage,
@@ -652,6 +672,7 @@ mod tests {
             open_profile(&key, &transcript, Role::Scanner, &sealed)
         };
         assert!(opened(PETNAME_MAX_BYTES, ADDRESSES_MAX).is_ok());
+
         for (name, addresses) in [(PETNAME_MAX_BYTES + 1, 1), (1, ADDRESSES_MAX + 1)] {
             assert_eq!(
                 opened(name, addresses),
@@ -680,11 +701,13 @@ mod tests {
         else {
             panic!("an invitation")
         };
+
         let secrets = |ours: &mut Ours| {
             let row: InvitationRow = ours.sees(|tx| tx.get(&Key::invitation(id)).unwrap().unwrap());
             row.secrets.len()
         };
         assert_ne!(secrets(&mut ours), 0);
+
         let mut rng = TestRng::default();
         let invitation = Invitation::parse(&text).unwrap();
         let (_, noise) =

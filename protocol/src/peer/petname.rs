@@ -85,6 +85,7 @@ pub fn unadorned(name: &str) -> String {
         "certifi",
         "authentifi",
     ];
+
     let is_sign = |c: char| {
         matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}'
         | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
@@ -97,6 +98,7 @@ pub fn unadorned(name: &str) -> String {
             .to_lowercase();
         CLAIMS.contains(&plain.trim_end_matches('s').trim_end_matches('e'))
     };
+
     let seen: String = name
         .chars()
         .map(|c| if is_sign(c) { ' ' } else { c })
@@ -145,13 +147,16 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
             0
         }
     };
+
     while base.len() + prefix_bytes(&base) > PETNAME_MAX_BYTES - 8 {
         base.pop();
     }
+
     // A name must also stay valid when a number is appended.
     if !is_own_name(&base) {
         base = NAMELESS.to_owned();
     }
+
     let name = |number| {
         let name = if number == 1 {
             base.clone()
@@ -164,12 +169,14 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
             name
         }
     };
+
     let is_taken =
         |number| -> StoreResult<bool> {
             let name = name(number);
             Ok(tx.has(&Key::petname(tx.petname_tag(&name)))?
                 || !Chosen::holders(tx, &name)?.is_empty())
         };
+
     // Thousands may call themselves the same, so a free number after a taken one is found by
     // doubling and halving.
     let mut taken = 0;
@@ -178,6 +185,7 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
         taken = free;
         free += free.min(NUMBERS_SKIPPED_MAX);
     }
+
     while taken + 1 < free {
         let middle = u64::midpoint(taken, free);
         if is_taken(middle)? {

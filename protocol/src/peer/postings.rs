@@ -113,6 +113,7 @@ impl Postings {
             Owed::Reminder => Some(REMINDED_AFTER),
             Owed::Answer => Some(Duration::ZERO),
         };
+
         // A clock that was set back must not put the next post off.
         let age = if now < self.stored_at {
             Duration::MAX

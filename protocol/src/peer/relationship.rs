@@ -282,6 +282,7 @@ impl Relationship {
         if profile.addresses != self.their_profile.addresses {
             self.whereabouts = Whereabouts::default();
         }
+
         self.their_profile = profile;
         self.their_domain = extras
             .get::<DomainProof>()
@@ -429,6 +430,7 @@ impl Relationship {
         let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(petname)))? else {
             return Self::identified(tx, petname);
         };
+
         if super::petname::looks_like_number(petname) && super::home_rule::is_companys(tx)? {
             let chosen = Chosen::of(tx, id)?;
             if chosen.words().all(|word| word != petname) {
@@ -477,6 +479,7 @@ impl Relationship {
         if fitting.is_empty() {
             fitting = Self::beginning_with(tx, beginning)?;
         }
+
         match fitting.len() {
             0 => {
                 let known = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
@@ -559,6 +562,7 @@ impl Relationship {
             }
             .into());
         }
+
         let owner: Option<PeerRef> = tx.get(&Key::petname(tx.petname_tag(petname)))?;
         if owner.is_some_and(|PeerRef(owner)| owner != self.id) {
             return Err(Refusal::PetnameTaken {
@@ -566,6 +570,7 @@ impl Relationship {
             }
             .into());
         }
+
         self.set_petname(tx, petname);
         Ok(())
     }

@@ -40,6 +40,7 @@ impl Relationship {
         tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
         let mine = new.keys.chain_of(new.side.role()).to_bytes();
         let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
+
         crate::peer::log::create(
             tx,
             &relationship,
@@ -54,6 +55,7 @@ impl Relationship {
         if boxes == self.boxes {
             return;
         }
+
         boxes::shift(
             tx,
             &self.box_seed(),
@@ -64,6 +66,7 @@ impl Relationship {
         if boxes.is_needed && !self.boxes.is_needed {
             tx.put(&Key::boxed(self.id), &PeerRef(self.id));
         }
+
         self.opened_at
             .retain(|market| boxes.access_to(market).is_some());
         self.boxes = boxes;
@@ -101,10 +104,12 @@ impl Relationship {
         if self.state == PeerState::Paired {
             crate::peer::watch_event::of_peer(tx, self, "closed");
         }
+
         tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
         for set in &self.key_sets {
             tx.delete(&Key::route(set.my_route));
         }
+
         crate::peer::log::erase(tx, self)?;
         about::forget(tx, self.id)?;
         Chosen::default().save(tx, self.id)?;
@@ -130,6 +135,7 @@ impl Relationship {
             tx.delete(&Key::boxed(self.id));
             tx.delete(&Key::postings(self.id));
         }
+
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));

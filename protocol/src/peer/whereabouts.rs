@@ -128,6 +128,7 @@ impl Shards {
         if let [(number, _)] = best[..] {
             self.own.get_or_insert(number);
         }
+
         self.all = all;
         self.own
             .and_then(|own| self.all.get(usize::from(own)))
@@ -153,6 +154,7 @@ impl Shards {
         if turn % every != every - 1 {
             return DialTarget::Own(turn - turn / every);
         }
+
         // The turns are counted in memory, so a computer that never runs for long begins at another
         // shard each day.
         let day = usize::try_from(now.as_millis() / DAY_MS).unwrap_or_default();

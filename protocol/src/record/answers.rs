@@ -95,6 +95,7 @@ pub(crate) fn fix(
     if is_companys(tx)? {
         return Err(Refusal::AnswersOfPersons {}.into());
     }
+
     let mut fixed = all(tx)?;
     let before = fixed.len();
     for (answer, value) in &mut values {
@@ -114,6 +115,7 @@ pub(crate) fn fix(
             });
         }
     }
+
     if fixed.len() > before {
         tx.put(&Key::meta(ROW), &AnswersRow(fixed));
     }

@@ -79,6 +79,7 @@ pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreRe
         _ => return Ok(()),
     };
     let place = Key::file_part(tag, number);
+
     let sealed = seal(
         &head.key.key(),
         Domain::Row,
@@ -88,6 +89,7 @@ pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreRe
         tx.rng,
     );
     tx.put_raw(&place, sealed);
+
     tx.put(
         &Key::file(tag),
         &Head {
@@ -111,6 +113,7 @@ pub fn read(
     else {
         return Ok(None);
     };
+
     let place = Key::file_part(tag, number);
     let sealed = tx
         .get_raw(&place)?
@@ -162,6 +165,7 @@ pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String
             items.push(super::load(tx, &row.path().field(field.name.clone()), field)?.to_string());
         }
     }
+
     let next = if rows.len() > page.limit {
         rows.last().map(|row| row.path().to_string())
     } else {

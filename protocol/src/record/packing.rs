@@ -50,6 +50,7 @@ impl Packed for RecordRow {
                 source,
             });
         }
+
         (shape.is_empty() && rest.is_empty()).then_some(Self {
             kind,
             id,

@@ -37,6 +37,7 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
         if item.path.field.is_id() {
             return Err(Refusal::IdIsBuiltIn { path }.into());
         }
+
         let present = row_of(tx, &item.path.record)?.and_then(|row| {
             row.fields
                 .into_iter()
@@ -54,6 +55,7 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
                     .or(item.schema)
                     .or(present_type)
                     .unwrap_or(Type::Text);
+
                 match readings
                     .iter()
                     .find(|reading| reading.kind_of() == expected)
@@ -111,9 +113,11 @@ pub(crate) fn insert(
             Err(place) => fields.insert(place, field),
         }
     }
+
     if fields.is_empty() {
         return Ok(Counts::default());
     }
+
     let added = Counts {
         records: 1,
         fields: u64::try_from(fields.len()).expect("a record holds few fields"),
@@ -195,6 +199,7 @@ pub(crate) fn take_out(
         version: field.version,
     };
     let fields_before = row.fields.len();
+
     let (gone, versions, long_values) = match field {
         Some(name) if name.is_id() => {
             return Err(Refusal::IdIsBuiltIn {
@@ -218,6 +223,7 @@ pub(crate) fn take_out(
                     )
                 }
             };
+
             (
                 vec![gone],
                 versions,
@@ -236,9 +242,11 @@ pub(crate) fn take_out(
             )
         }
     };
+
     for prefix in [versions, long_values] {
         tx.delete_all(&prefix)?;
     }
+
     if row.fields.is_empty() {
         tx.delete_packed::<RecordRow>(&key)?;
         tx.put(
@@ -251,6 +259,7 @@ pub(crate) fn take_out(
     } else {
         tx.put_packed(&key, &row)?;
     }
+
     tx.note_changed(record);
     let records = u64::from(row.fields.is_empty());
     let fields =
@@ -330,6 +339,7 @@ impl<'r> Writing<'r> {
             }
         };
         let fields_before = row.fields.len();
+
         Ok(Self {
             record,
             key,
@@ -399,6 +409,7 @@ impl<'r> Writing<'r> {
                 });
             }
         }
+
         self.note_typed(tx, name, source)?;
         self.put(tx, name, value, source, tx.wall())
     }
@@ -415,6 +426,7 @@ impl<'r> Writing<'r> {
         let Ok(place) = self.place(name) else {
             return Ok(());
         };
+
         if self.row.fields[place].source != SOURCE_TYPED
             && let Some(value) = self.value(tx, name)?
         {
@@ -447,6 +459,7 @@ impl<'r> Writing<'r> {
         } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
             return Err(too_many_fields(self.record));
         }
+
         self.row.last_version += 1;
         self.changed = true;
         let version = self.row.last_version;
@@ -462,6 +475,7 @@ impl<'r> Writing<'r> {
             Ok(place) => self.row.fields[place] = field,
             Err(place) => self.row.fields.insert(place, field),
         }
+
         let made_record = self.is_new && self.row.fields.len() == 1;
         Ok(Written {
             path: self.record.field(name.clone()),
@@ -481,6 +495,7 @@ impl<'r> Writing<'r> {
         let Ok(place) = self.place(name) else {
             return Ok(None);
         };
+
         let field = self.row.fields.remove(place);
         let version = field.version;
         let field_tag = tx.field_tag(name);
@@ -505,6 +520,7 @@ impl<'r> Writing<'r> {
         if !self.changed {
             return Ok(Counts::default());
         }
+
         tx.put_packed(&self.key, &self.row)?;
         tx.note_changed(self.record);
         let more = self.row.fields.len() - self.fields_before;

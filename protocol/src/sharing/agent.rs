@@ -153,6 +153,7 @@ pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> St
             .selectors
             .iter()
             .all(|selector| matches!(selector, Selector::Field(_)));
+
     if !fits && Agent::is(tx, peer)? {
         return Err(Refusal::AgentTerms {
             peer: peer.petname.clone(),
@@ -217,6 +218,7 @@ impl Task for Borrowed {
                         until: grant.not_after,
                     })
             });
+
         Ok((
             asks.iter().map(|ask| ask.view(PERSON)).collect(),
             loans.collect(),
@@ -269,6 +271,7 @@ fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
     if tx.has(&AgentId::of(&name).key(Table::Agents))? {
         return Err(Refusal::AgentNameTaken { name }.into());
     }
+
     if Agent::all(tx)?.len() >= AGENTS_MAX {
         return Err(Refusal::TooManyAgents {
             most: AGENTS_MAX as u64,
@@ -278,10 +281,12 @@ fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
     let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&name)))? else {
         return Ok(());
     };
+
     let mut former = Relationship::load(tx, id)?;
     if former.state != PeerState::Closed || former.their_profile.kind != NodeKind::Agent {
         return Err(Refusal::AgentNameTaken { name }.into());
     }
+
     let numbered = free_petname(tx, &name)?;
     former.rename(tx, &numbered)
 }

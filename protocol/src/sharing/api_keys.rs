@@ -157,6 +157,7 @@ impl ApiKey {
             }
             .into());
         }
+
         if self.scopes.is_empty() {
             return Err(Refusal::BadScope {
                 word: String::new(),
@@ -166,12 +167,14 @@ impl ApiKey {
         if self.until.is_some_and(|until| until <= tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
         }
+
         if rows(tx)?.len() >= KEYS_MAX {
             return Err(Refusal::TooManyKeys {
                 most: KEYS_MAX as u64,
             }
             .into());
         }
+
         self.scopes.sort();
         self.scopes.dedup();
         tx.put(&Key::api_key(hash.0), &self);
@@ -245,12 +248,14 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         tx.delete(&place);
         return Ok(());
     };
+
     // Its system was removed while another shard made the key.
     if let Some(name) = &key.system
         && !tx.has(&Key::system(tx.petname_tag(name)))?
     {
         return Err(Refusal::NoSystem { name: name.clone() }.into());
     }
+
     tx.put(&place, &key);
     Ok(())
 }
@@ -307,6 +312,7 @@ impl Task for RemoveKey {
                 Refusal::ambiguous(&self.0, fitting.iter().map(|(_, key)| key.id.long())).into(),
             );
         }
+
         let (place, key) = fitting.pop().ok_or(Refusal::NoKey { name: self.0 })?;
         remove(tx, &place);
         Ok(key)
@@ -336,6 +342,7 @@ impl Task for UseKey {
         if Unreviewed::of(tx)?.has(key.id) {
             return Err(Refusal::Unauthorized {}.into());
         }
+
         if key
             .last_use
             .is_none_or(|last| !(last..last.after(USE_NOTED_EVERY)).contains(&now))

@@ -212,6 +212,7 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
     if mode == Mode::Give {
         return Err(Refusal::GiftAsked {}.into());
     }
+
     let reason = reason.unwrap_or_default();
     let benefit = benefit.unwrap_or_default();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
@@ -219,6 +220,7 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
     if terms.is_some() && !crate::peer::about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesAccept {}.into());
     }
+
     let clauses = terms
         .map(|name| sets::named(tx, &name))
         .transpose()?
@@ -249,6 +251,7 @@ pub(crate) fn shown(planned: PlannedAsk) -> Asking {
         mode,
         clauses,
     } = planned;
+
     let [reason, benefit] =
         [reason, benefit].map(|text| Some(text).filter(|text| !text.is_empty()));
     let terms = clauses.map(|clauses| sets::code_of(&clauses).unwrap_or_else(|| "own".to_owned()));
@@ -282,10 +285,12 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     if peer.state != PeerState::Paired || log::own(tx, peer)?.acknowledged == 0 {
         return Ok(());
     }
+
     arrival.save(tx, peer.id);
     if planned.until.is_some_and(|until| until <= tx.wall()) {
         return Ok(());
     }
+
     match tx.attempt(|tx| pose(tx, peer, planned)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
@@ -305,6 +310,7 @@ pub(crate) fn pose(
         }
         .into());
     }
+
     if count_open(tx, relationship.id, AskDirection::Out)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks {
             peer: relationship.petname.clone(),
@@ -312,6 +318,7 @@ pub(crate) fn pose(
         }
         .into());
     }
+
     let id = AskId::random(tx.rng);
     let ours = recipients::ours(tx, planned.purpose.as_str())?;
     let mut ask = Ask {
@@ -433,6 +440,7 @@ pub(crate) fn answered_by(
     if ask.is_ours() != (grant.direction == Direction::Held) {
         return Ok(());
     }
+
     let mut lent = Vec::from_iter(grant.selectors.iter().map(|lent| lent.selector.clone()));
     match ask.state {
         AskState::Open => ask.grant = Some(grant.shown),
@@ -450,6 +458,7 @@ pub(crate) fn answered_by(
         }
         _ => return Ok(()),
     }
+
     ask.state = if ask.selectors().all(|asked| lent.contains(asked)) {
         AskState::Granted
     } else {
@@ -557,10 +566,12 @@ impl EntryHandler for Asked {
         if said.body().mode == Mode::Give || asked.any(is_never_lent) {
             return Ok(());
         }
+
         // An ask over the limit stays in the log and is not shown.
         if count_open(tx, peer.id, AskDirection::In)? >= OPEN_ASKS_MAX {
             return Ok(());
         }
+
         let body = said.body().clone();
         // The question about an assistant shows no recipients, so it can have none.
         let named = if peer.their_profile.kind == NodeKind::Agent {
@@ -588,6 +599,7 @@ impl EntryHandler for Asked {
             answers_grant: None,
             terms: said.extras().get(),
         };
+
         // An older program asks for an answer as for any field. The person is shown the mode in
         // which it would leave.
         if Mode::usual_for(ask.selectors()) == Mode::Once
@@ -595,6 +607,7 @@ impl EntryHandler for Asked {
         {
             ask.mode = Mode::Once;
         }
+
         let terms_bytes = ask
             .terms
             .as_ref()
@@ -607,6 +620,7 @@ impl EntryHandler for Asked {
         {
             return Ok(());
         }
+
         ask.begin(tx)?;
         tell(tx, peer, &ask, "asked");
         tx.note(Note::Asked(peer.id, ask.id));

@@ -86,6 +86,7 @@ fn is_for(
     if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
         return Ok(false);
     }
+
     // A loan or an ask that lacks one of our recipients does not count, since only a new yes can
     // allow it.
     let named = recipients::ours(tx, question.purpose.as_str())?;
@@ -99,6 +100,7 @@ fn is_for(
         {
             continue;
         }
+
         let lent = |one: &Selector| loan.selectors.iter().find(|lent| lent.selector == *one);
         let is_lent = |one: &Selector| {
             lent(one).is_some_and(|lent| lent.taken_back.is_none())
@@ -117,11 +119,13 @@ fn is_for(
         needed.retain(|one| !is_lent(one));
         welcome.retain(|one| !is_lent(one) && !was_offered(one));
     }
+
     let mut missing = [needed, welcome].concat();
     if missing.is_empty() {
         tally.lending += 1;
         return Ok(false);
     }
+
     for open in Ask::open_with(tx, peer.id)?
         .iter()
         .filter(|ask| ask.is_ours() && ask.purpose == question.purpose)
@@ -131,6 +135,7 @@ fn is_for(
                 || !recipients::are_among(&named, &open.recipients, one)
         });
     }
+
     if missing.is_empty() {
         tally.waiting += 1;
     } else if peer.state != PeerState::Paired || peer.is_contested_there() {
@@ -165,6 +170,7 @@ impl Task for Count {
                 self.tally.asked += 1;
             }
         }
+
         Ok((
             self.tally,
             page.get(COUNTED_AT_ONCE - 1).map(|last| last.id),
@@ -188,6 +194,7 @@ impl Task for Begin {
             }
             .into());
         }
+
         let round = Round {
             question,
             began: tx.wall(),
@@ -218,6 +225,7 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
     let Some(mut round) = Last.run(tx)? else {
         return Ok(false);
     };
+
     let page = Relationship::page(tx, round.after, ASKED_AT_ONCE)?;
     tx.prefetch(
         [Table::Grants, Table::Asks, Table::OwnLogs],
@@ -236,14 +244,17 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
                 Err(fault) => return Err(fault),
             }
         }
+
         round.after = Some(peer.id);
         if tx.written().1 > STEP_MAX_BYTES {
             break;
         }
     }
+
     if page.is_empty() {
         round.stage = Stage::Done;
     }
+
     tx.put(&key(), &round);
     Ok(round.stage == Stage::Running)
 }

@@ -73,9 +73,11 @@ impl Row {
             Some(line) => return join(line, new),
             None => {}
         }
+
         while self.lines.iter().any(|line| line.from == new.from) {
             new.from = new.from.after(Duration::from_millis(1));
         }
+
         new.to = new.to.max(new.from);
         self.lines.push(new);
         if self.lines.len() > LINES_MAX {
@@ -101,6 +103,7 @@ impl Row {
         if row.lines == before {
             return Ok(());
         }
+
         let parts = [EVERYBODY, name_tag(tx, row.actor.listed_name())];
         let lacks = |lines: &[Line], line: &Line| lines.iter().all(|other| other.from != line.from);
         for part in parts {
@@ -114,6 +117,7 @@ impl Row {
                 );
             }
         }
+
         if row.lines.is_empty() {
             tx.delete(key);
         } else {
@@ -210,6 +214,7 @@ impl Audit {
         if noted.lines.is_empty() {
             return Ok(());
         }
+
         let only_looked = noted
             .lines
             .iter()
@@ -225,6 +230,7 @@ impl Audit {
                 .or_insert_with(new)
                 .add(line);
         }
+
         self.since.get_or_insert(tx.now.running);
         if is_urgent && !is_disk_full || self.waiting.len() >= WAITING_MAX {
             self.write(tx)
@@ -243,6 +249,7 @@ impl Audit {
         if self.since.take().is_none() {
             return Ok(());
         }
+
         let waiting = std::mem::take(&mut self.waiting);
         let oldest = tx.wall().before(KEPT_FOR);
         let all = Key::audit_order(EVERYBODY);
@@ -253,6 +260,7 @@ impl Audit {
                 row.lines.retain(|line| line.from > oldest)
             })?;
         }
+
         tx.prefetch([Table::Audit], waiting.keys().map(|(person, _)| *person))?;
         for ((person, actor), new) in waiting {
             Row::change(tx, &Key::audit_of(person).and(&actor), |row| {
@@ -280,6 +288,7 @@ pub(crate) fn list(
         .unwrap_or_default();
     let part = by.map_or(EVERYBODY, |name| name_tag(tx, name));
     let mut found = Vec::new();
+
     if let Some(customer) = customer {
         for (key, row) in
             tx.scan_all::<Row>(&Key::audit_of(Relationship::named(tx, customer)?.id))?
@@ -292,6 +301,7 @@ pub(crate) fn list(
                 );
             }
         }
+
         found.retain(|(key, _, line)| place(line.from, key) > after);
         found.sort_by_cached_key(|(key, _, line)| place(line.from, key));
     } else {
@@ -312,6 +322,7 @@ pub(crate) fn list(
             );
         }
     }
+
     found.retain(|(.., line)| line.from > tx.wall().before(KEPT_FOR));
     let mut views = Vec::new();
     for (key, actor, line) in found.into_iter().take(page.limit.saturating_add(1)) {
@@ -448,6 +459,7 @@ mod tests {
                 read(&mut audit, tx, person, ActorKind::Login);
                 tx.now.wall = tx.wall().after(JOINED_WITHIN / 2);
             }
+
             let lines = tx
                 .rows::<Row>(&Key::audit_of(person))
                 .unwrap()
@@ -461,6 +473,7 @@ mod tests {
                 (began, 200)
             );
             assert_eq!(rows(tx), [1, 2 * LINES_MAX]);
+
             tx.now.wall = tx.wall().after(KEPT_FOR);
             read(&mut audit, tx, NOBODY, ActorKind::Login);
             assert_eq!(

@@ -91,6 +91,7 @@ impl Claim {
             Some(old) => old.remove(tx, self.id)?,
             None => {}
         }
+
         let until = tx.wall().after(KEPT_FOR);
         let feed = Head::find(tx)?.unwrap_or_default().last;
         let row = Row {
@@ -167,6 +168,7 @@ impl Task for KeepAnswer {
         if let Some(first) = row.answer {
             return Ok(first);
         }
+
         Taken::change(tx, claim.key, |bytes| bytes + answer.len() as u64)?;
         tx.put(
             &Key::call(claim.id),

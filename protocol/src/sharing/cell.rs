@@ -64,6 +64,7 @@ pub(crate) fn seal_cell(
     };
     let plain = allod_crypto::Zeroizing::new(content.encode());
     let key = record_key(key, place.record);
+
     seal(
         &key,
         Domain::Cell,
@@ -109,6 +110,7 @@ impl<'a> HeldCell<'a> {
                 .iter()
                 .fold(0u64, |n, byte| n << 8 | u64::from(*byte))
         };
+
         Ok(Self {
             version: number(0, 8),
             epoch: u32::try_from(number(8, 12)).expect("four bytes"),

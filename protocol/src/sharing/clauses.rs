@@ -229,6 +229,7 @@ fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = Ready::named(typed) {
         return Some(ready.clause());
     }
+
     let (machine, words) = match typed
         .split_once('=')
         .filter(|(word, _)| !word.contains(' '))
@@ -282,6 +283,7 @@ pub fn difference<'c>(
         });
         pairs.push((Some(dropped), instead.map(|place| added.remove(place))));
     }
+
     pairs.extend(added.into_iter().map(|clause| (None, Some(clause))));
     pairs
 }

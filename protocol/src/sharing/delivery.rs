@@ -99,6 +99,7 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16)
             &follower,
         );
     }
+
     match selector {
         Selector::Field(path) => {
             let tag = tx.record_tag(&path.record);
@@ -163,6 +164,7 @@ pub(crate) fn withdraw_removed(
         if grant.unacknowledged.is_empty() || versions.iter().all(Option::is_none) {
             continue;
         }
+
         let relationship = Relationship::load(tx, grant.relationship)?;
         let pseudonym = relationship.pseudonym(record);
         let version_of = |place: u16, record: Option<Pseudonym>| {
@@ -172,10 +174,12 @@ pub(crate) fn withdraw_removed(
             versions.get(usize::from(place)).copied().flatten()
         };
         let log = log::own(tx, &relationship)?.log;
+
         for sequence in grant.unacknowledged.clone() {
             let Some(wire) = log::kept(tx, &relationship, log, sequence)? else {
                 continue;
             };
+
             let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
                 (Some(cells), _) => cells.cells,
                 (_, Some(served)) if version_of(served.selector, served.record).is_some() => {
@@ -188,9 +192,11 @@ pub(crate) fn withdraw_removed(
             if !cells.is_empty() && !cells.iter().any(holds) {
                 continue;
             }
+
             log::drop_payload(tx, relationship.id.scope(log), sequence);
             tx.delete(&Key::flight(log, sequence));
             grant.unacknowledged.retain(|other| *other != sequence);
+
             // References to removed fields are in the entry itself, so they are still sent.
             for cell in cells.iter().filter(|cell| !cell.gone) {
                 match version_of(cell.selector, cell.record) {
@@ -207,6 +213,7 @@ pub(crate) fn withdraw_removed(
                     }
                 }
             }
+
             if !cells.is_empty() {
                 tx.touch(relationship.id);
                 withdrawn.insert((relationship.id, grant.id));
@@ -258,6 +265,7 @@ pub(crate) fn cut_once(
     while is_due(tx, grant)? {
         cut_versions(tx, relationship, grant, None)?;
     }
+
     let own = log::own(tx, relationship)?;
     tx.put(
         &Key::lent_once(grant.id),
@@ -277,6 +285,7 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreRe
     if !noted.is_empty() {
         return Ok(noted.into_iter().flat_map(|(_, row)| row.0).collect());
     }
+
     let places = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
         Some(row) => vec![(row.log, row.first..row.next)],
         None => [relationship.my_log, log::own(tx, relationship)?.log]
@@ -343,6 +352,7 @@ fn cut_versions(
     if !may_go {
         return Ok(None);
     }
+
     let mut cut = Cut {
         refs: Vec::new(),
         payload: CellsPayload { cells: Vec::new() },
@@ -353,6 +363,7 @@ fn cut_versions(
         own_versions: OnceVersionsRow::default(),
     };
     let mut names_removed = false;
+
     for (key, row) in next_due(tx, grant)? {
         if cut.is_full() {
             break;
@@ -365,10 +376,12 @@ fn cut_versions(
             cut.one(tx, relationship, grant, place, &row.record, row.gone)?;
         }
     }
+
     if names_removed {
         // The store's old bytes of these marks name removed records.
         Job::reseal(tx, grant.id.as_bytes()[0])?;
     }
+
     continue_columns(tx, relationship, grant, &mut cut)?;
     if cut.refs.is_empty() {
         grant.save(tx);
@@ -378,6 +391,7 @@ fn cut_versions(
         let fresh = std::mem::take(&mut cut.fresh_keys);
         send_keys(tx, relationship, grant, &fresh)?;
     }
+
     grant.delivered_through = newest(&cut.refs, grant.delivered_through);
     let has_cells = !cut.payload.cells.is_empty();
     let payload = allod_crypto::Zeroizing::new(cut.payload.encode());
@@ -395,6 +409,7 @@ fn cut_versions(
     if grant.mode == Mode::Once && cut.versions.is_none() {
         tx.put(&Key::once_versions(grant.id, sequence), &cut.own_versions);
     }
+
     grant.save(tx);
     Ok(Some(sequence))
 }
@@ -452,6 +467,7 @@ pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         {
             continue;
         }
+
         let mut through = grant.delivered_through;
         for sequence in &grant.unacknowledged {
             if let Some(cells) = log::kept_as::<Cells>(tx, relationship, log, *sequence)? {
@@ -470,6 +486,7 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> S
     if grant.unacknowledged.is_empty() {
         return Ok(false);
     }
+
     let log = log::own(tx, relationship)?.log;
     for sequence in &grant.unacknowledged {
         if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND)
@@ -490,6 +507,7 @@ fn continue_columns(
         if cut.is_full() {
             break;
         }
+
         let selector = grant.selector(place).clone();
         let wanted = CELLS_PER_STEP - cut.refs.len();
         let rows = record::covered(
@@ -502,11 +520,13 @@ fn continue_columns(
         let was_last = rows.len() < wanted;
         let mut reached = cursor;
         let mut stopped = false;
+
         for row in rows {
             if cut.is_full() {
                 stopped = true;
                 break;
             }
+
             let record = row.path();
             if !gift::is_withheld(tx, grant, &selector, &record)?
                 && let Some(present) =
@@ -516,6 +536,7 @@ fn continue_columns(
             }
             reached = Some(record);
         }
+
         if was_last && !stopped {
             grant.backfill.remove(0);
         } else {
@@ -546,6 +567,7 @@ impl Cut {
                 None => Ok(None),
             };
         }
+
         match row {
             Some(row) => record::present_in(tx, row, field),
             None => record::present(tx, &record.field(field.clone())),
@@ -596,6 +618,7 @@ impl Cut {
         let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
+
         self.refs.push(CellRef {
             selector: place,
             record: pseudonym,
@@ -623,6 +646,7 @@ impl Cut {
         if matches!(lent.selector, Selector::Field(_)) {
             crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[place])?;
         }
+
         self.refs.push(CellRef {
             selector: place,
             record: pseudonym,
@@ -638,6 +662,7 @@ impl Cut {
         if let Some((epoch, _)) = self.keys.get(&place) {
             return Ok(*epoch);
         }
+
         let scoped = grant.scoped();
         let lent = &mut grant.selectors[usize::from(place)];
         let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(scoped, place, lent.epoch))?;
@@ -688,6 +713,7 @@ pub fn arrived(
         tx.delete(&key);
         grants.insert(flight.grant);
     }
+
     for id in &grants {
         if let Some(mut grant) = Grant::find(tx, relationship.id, *id)? {
             grant.unacknowledged.retain(|sequence| *sequence > through);

@@ -192,6 +192,7 @@ impl Task for BeginDownload {
             }
             .into());
         }
+
         tx.put(
             &Key::download(id),
             &Download {
@@ -244,6 +245,7 @@ impl Task for ListDownloads {
                 is_cut,
             });
         }
+
         views.sort_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
         Ok(views)
     }
@@ -266,6 +268,7 @@ impl Task for ForgetDownload {
             tx.delete(key);
             tx.delete(&Key::downloads_of(key.last_id().into()).and(id.as_bytes()));
         }
+
         let is_done = rows.len() < FORGOTTEN_AT_ONCE;
         if is_done {
             tx.delete(&own);

@@ -54,6 +54,7 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<(
     if grant.purge != Purge::Awaited {
         return Ok(());
     }
+
     let own = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
         Some(sequence) => {
@@ -62,6 +63,7 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<(
         }
         None => tx.put(&Key::overdue(peer.id, end, grant.id), &PeerRef(peer.id)),
     }
+
     tx.note(Note::Ended(peer.id));
     Ok(())
 }

@@ -134,6 +134,7 @@ pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     if let Some(before) = tx.get::<Listed>(&Key::listed(person))? {
         tx.delete(&Key::feed(before.position, person));
     }
+
     head.last.position += 1;
     tx.put_raw(&Key::feed(head.last.position, person), Vec::new());
     tx.put(
@@ -208,6 +209,7 @@ impl Task for ReadFeed {
             cursor.position = position;
             people.push((person, Chosen::of(tx, person)?.number()));
         }
+
         Ok(FeedPage {
             people,
             cursor,
@@ -296,6 +298,7 @@ impl Task for ListPeople {
             [Table::Chosen, Table::Relationships],
             ids.clone().take(self.limit),
         )?;
+
         for id in ids {
             if people.len() == self.limit {
                 break;
@@ -352,6 +355,7 @@ pub(crate) fn did(
     if !about::is_companys(tx)? {
         return Ok(());
     }
+
     list(tx, person)?;
     let mut activity = Activity {
         person,
@@ -366,6 +370,7 @@ pub(crate) fn did(
             .iter()
             .find(|(_, one)| (one.person, one.deed) == (person, deed))
     };
+
     // What was lent and then taken back must not be told as lent now, nor the other way round.
     let undone = match deed {
         ActivityKind::Lent => last(ActivityKind::TookBack),
@@ -430,6 +435,7 @@ mod tests {
             position: 7,
         };
         assert_eq!(cursor.to_string().parse(), Ok(cursor));
+
         for text in [
             "",
             "7",

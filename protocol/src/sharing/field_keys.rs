@@ -54,6 +54,7 @@ pub(crate) fn send_keys(
     if names.is_empty() {
         return Ok(());
     }
+
     let body = KeysChanged {
         grant: grant.id,
         keys: names,
@@ -81,6 +82,7 @@ pub(crate) fn next_epoch(
             &FieldKeyRow(StoredKey::keep(&key)),
         );
     }
+
     send_keys(tx, relationship, grant, &places)?;
     Ok(places)
 }

@@ -71,6 +71,7 @@ pub(crate) fn under_way(
             }
         }
     }
+
     grants.retain(|grant| !grant.is_over() && grant.is_ours() && !grant.unacknowledged.is_empty());
     Ok(grants)
 }

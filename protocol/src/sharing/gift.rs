@@ -96,6 +96,7 @@ pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudon
             named(&record.expect("a cell of a column has a pseudonym").long())
         }
     };
+
     // The giver sees our pseudonyms of what we lend it. It never sees the pseudonym of a pseudonym.
     let ours = giver
         .pseudonym(&named(&giver.pseudonym(&theirs).long()))
@@ -137,6 +138,7 @@ pub(crate) fn keep(
     if values.is_empty() {
         return Ok(());
     }
+
     acceptance::note_giver(tx, grant)?;
     for (path, value) in &mut values {
         bound_label(path, value);
@@ -175,6 +177,7 @@ fn write(
     if values.is_empty() {
         return Ok(());
     }
+
     let delivery = acceptance::advance(tx)?;
     let source = format!("{SOURCE_PREFIX}{}", giver.petname);
     for (path, value) in values {
@@ -185,12 +188,14 @@ fn write(
             // The person made a record of this name, perhaps by importing an export.
             continue;
         }
+
         let last = Some((by, tx.value_tag(&value)));
         let known = tx.get::<GiftRow>(&of_field)?;
         if known.as_ref().is_some_and(|known| known.last == last) {
             // A value that is only resent does not undo what the person typed or removed since.
             continue;
         }
+
         let is_there =
             row.is_some_and(|row| row.fields.iter().any(|field| field.name == path.field));
         let arrival = if is_there {
@@ -203,6 +208,7 @@ fn write(
             Err(StepError::Refused(Refusal::TooManyFields { .. })) => continue,
             written => written?,
         };
+
         if written.made_record {
             tx.put(
                 &of_record,
@@ -212,6 +218,7 @@ fn write(
                 },
             );
         }
+
         tx.put(&of_field, &GiftRow { arrival, last });
         tx.received.push(written);
     }
@@ -238,11 +245,13 @@ pub(crate) fn keep_answer(
             field: theirs.field.clone(),
         };
         let mut path = path_of(giver, &Selector::Field(theirs), None);
+
         // A record goes where a gift by name has stored it, and otherwise where a gift by `*`
         // would.
         if pseudonym.is_some() && !tx.has(&key(tx, &path.record, &FieldName::id()))? {
             path = path_of(giver, &column, pseudonym);
         }
+
         // An answer may be weeks old. It must not replace a value that an active gift updates, or
         // the person's correction of the same value.
         let last = tx
@@ -258,6 +267,7 @@ pub(crate) fn keep_answer(
         }
         paths.push(path);
     }
+
     write(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
     Ok(paths)
 }
@@ -359,6 +369,7 @@ pub(crate) fn remove(
                     fields.extend(record::remove(tx, &record, Some(&field.name))?);
                 }
             }
+
             if !fields.is_empty() {
                 gone.push(Gone {
                     record: record.clone(),
@@ -368,6 +379,7 @@ pub(crate) fn remove(
             }
             last = Some(record);
         }
+
         if last.is_some() {
             return Ok((gone, last));
         }

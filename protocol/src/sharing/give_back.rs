@@ -61,10 +61,12 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
     if !acceptance::is_unwanted(tx, &grant)? {
         return Ok(());
     }
+
     end_here(tx, peer, &mut grant)?;
     if !peer.may_be_told() {
         return Ok(());
     }
+
     match log::append(tx, peer, &GaveBack { grant: id }, None) {
         // The gift is refused even if the giver claims that it cannot read the entry.
         Ok(_) | Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
@@ -78,6 +80,7 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
+
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)?;
     let selectors = (0..).take(grant.selectors.len()).collect();
     Job::Purge {

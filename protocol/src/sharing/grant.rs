@@ -284,6 +284,7 @@ impl Grant {
         if !recipient.passed.contains(&selector) {
             recipient.passed.push(selector);
         }
+
         recipient.passed_at = recipient.passed_at.max(Some(at));
         true
     }
@@ -408,6 +409,7 @@ impl Grant {
         let live = selectors(false);
         let taken_back = selectors(true);
         let all_taken = live.is_empty();
+
         GrantView {
             recipients: self.recipients.clone(),
             grant: self.shown.to_string(),
@@ -475,6 +477,7 @@ impl Grant {
         if self.is_active(now) && covers(self, path) {
             return Some(self.clone());
         }
+
         let had = self.direction == Direction::Given && self.delivered_through > 0;
         let mut rest = self.clone();
         rest.selectors
@@ -483,6 +486,7 @@ impl Grant {
             &self.recipients,
             rest.selectors.iter().map(|lent| &lent.selector),
         );
+
         // A selector that was revoked before the grant ended keeps its own date.
         let taken_back = rest
             .selectors
@@ -543,6 +547,7 @@ pub(crate) fn check_terms(
             most: SELECTORS_MAX as u64,
         });
     }
+
     if let Some(reserved) = selectors
         .iter()
         .map(Selector::kind)
@@ -552,6 +557,7 @@ pub(crate) fn check_terms(
             kind: reserved.to_string(),
         });
     }
+
     if let Some(named) = selectors
         .iter()
         .find(|selector| selector.names_one_companys_record())
@@ -560,12 +566,14 @@ pub(crate) fn check_terms(
             name: named.field().to_string(),
         });
     }
+
     selectors
         .iter()
         .try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
     if until.is_some_and(|until| until <= now) {
         return Err(Refusal::BadEnd {});
     }
+
     if lease.is_some_and(|lease| lease < LEASE_MIN || lease > LEASE_MAX) {
         return Err(Refusal::BadLease {
             least_s: LEASE_MIN.as_secs(),
@@ -627,6 +635,7 @@ impl Grant {
                 lent.purged = true;
             }
         }
+
         let over = self.ended.is_some();
         let all = self
             .selectors

@@ -76,6 +76,7 @@ impl Case for Grant {
         let Some(end) = self.not_after else {
             return Ok(());
         };
+
         if self.is_ours() {
             expiry::end(tx, peer, &mut self, end)?;
             // An older holder keeps its keys until it gets a head dated after the end.
@@ -161,6 +162,7 @@ fn resume_lending(
             lent.epoch = lent.epoch.max((*epoch).min(EPOCH_MAX));
         }
     }
+
     if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
         // A selector that the holder does not list was revoked after the backup, or never arrived.
         let gone = unstated(grant.live_selectors(), live);
@@ -174,6 +176,7 @@ fn resume_lending(
         }
         resend_values(tx, relationship, grant)?;
     }
+
     grant.save(tx);
     Ok(())
 }
@@ -213,6 +216,7 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     if !grant.is_active(tx.wall()) {
         return Ok(());
     }
+
     let payload = (grant.mode != Mode::Reference).then(|| {
         let keys = grant
             .selectors
@@ -227,6 +231,7 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     if payload.is_some() {
         flight::note_flight(tx, relationship, grant, sequence)?;
     }
+
     let live = grant.live_selectors();
     let places = (0..).take(grant.selectors.len());
     let selectors: Vec<u16> = places.filter(|place| !live.contains(place)).collect();
@@ -241,6 +246,7 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
             None,
         )?;
     }
+
     grant.save(tx);
     Ok(())
 }

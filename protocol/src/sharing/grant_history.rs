@@ -88,6 +88,7 @@ impl Names<'_, '_> {
             line.selectors
                 .extend(lent.map(|lent| lent.selector.to_string()));
         }
+
         line.grant = places
             .first()
             .map(|(grant, _)| *grant)

@@ -52,27 +52,32 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         }
         .into());
     }
+
     if tx.has(&Key::device(relationship.id))? {
         return Err(Refusal::LendingToDevice {
             peer: relationship.petname.clone(),
         }
         .into());
     }
+
     let platform = Platform::of(tx)?;
     if platform == Platform::Phone && terms.mode == Mode::Reference {
         return Err(Refusal::ReferenceOnPhone {}.into());
     }
+
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, &terms)?;
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
     }
+
     if names_an_answer(&terms.selectors)
         && terms.mode != Mode::Once
         && !Agent::is(tx, relationship)?
     {
         return Err(Refusal::AnswersOnce {}.into());
     }
+
     terms
         .selectors
         .iter()
@@ -87,6 +92,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
             .into());
         }
     };
+
     let agreement = terms.agreement.map_or_else(
         || agreement_for(tx, relationship, &terms.purpose, terms.ask, None),
         Ok,
@@ -105,6 +111,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         (false, _) => agreement,
     };
     let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
+
     if Budget::OurGrants
         .charge(tx, relationship, weight)?
         .is_none()
@@ -114,6 +121,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         }
         .into());
     }
+
     let body = Granted {
         grant: GrantId::random(tx.rng),
         ask: terms.ask,
@@ -134,6 +142,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     grant.recipients = named;
     grant.gifts_before = gift::count(tx)?;
     let places = grant.live_selectors();
+
     let payload = (grant.mode != Mode::Reference).then(|| {
         let mut keys = Vec::with_capacity(places.len());
         for place in &places {
@@ -152,12 +161,14 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         .with_some(sweeps::spent(tx, relationship.id)?);
     let sequence = log::append_with(tx, relationship, &body, &extras, keys)?;
     grant.granted_in = Some((log::own(tx, relationship)?.log, sequence));
+
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
         for place in places {
             delivery::due_from_the_start(tx, &mut grant, place);
         }
     }
+
     grant.begin(tx)?;
     receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
@@ -173,6 +184,7 @@ pub(crate) fn split(
     if !names_an_answer(&terms.selectors) || Agent::is(tx, peer)? {
         return Ok((terms, None));
     }
+
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     let (computed, rest): (Vec<_>, Vec<_>) = terms
         .selectors
@@ -185,6 +197,7 @@ pub(crate) fn split(
         lease: None,
         ..terms.clone()
     };
+
     Ok(match (rest.is_empty(), terms.ask) {
         (false, _) => (
             Terms {

@@ -124,6 +124,7 @@ fn serve(
             refused: 0,
         };
     }
+
     let lent = grant.still_lent(read.selector).cloned();
     let lends = grant.is_active(tx.wall()) && relationship.gets_values();
     let allowed = grant.mode == Mode::Reference && lends && lent.is_some();
@@ -136,6 +137,7 @@ fn serve(
             grant.save(tx);
             return Ok(());
         }
+
         if allowed {
             ServedOutcome::TooMany { refused }
         } else {
@@ -165,6 +167,7 @@ fn serve(
             }
         }
     };
+
     let body = Served {
         grant: grant.id,
         selector: read.selector,
@@ -178,11 +181,13 @@ fn serve(
         &body,
         payload.as_ref().map(|payload| payload.as_slice()),
     )?;
+
     if let ServedOutcome::Value { version } = outcome {
         flight::make_room_for_an_answer(tx, relationship, &mut grant)?;
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
         grant.delivered_through = grant.delivered_through.max(version);
         grant.last_use = Some(tx.wall());
+
         // The sum includes the peer's own reports, which may hold any number.
         grant.uses = grant.uses.saturating_add(1);
         usage::answered(
@@ -194,6 +199,7 @@ fn serve(
             order.extras().get(),
         )?;
     }
+
     grant.save(tx);
     Ok(())
 }
@@ -229,6 +235,7 @@ fn present_of(
                         return Ok(record::present_in(tx, row, field)?);
                     }
                 }
+
                 match rows.last() {
                     Some(last) if rows.len() == 500 => {
                         after = Some(last.path());

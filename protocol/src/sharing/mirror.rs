@@ -133,6 +133,7 @@ impl Setting {
             tx.delete(&Stored::key());
             Job::reseal(tx, Stored::key().bucket())?;
         }
+
         let Some(url) = self.url else {
             return if had_one {
                 RemoveSystem(MIRROR.to_owned()).remove(tx)
@@ -140,6 +141,7 @@ impl Setting {
                 Ok(())
             };
         };
+
         tx.put(
             &Stored::key(),
             &Stored {
@@ -148,6 +150,7 @@ impl Setting {
                 is_outdated: false,
             },
         );
+
         if !had_one {
             AddSystem {
                 name: MIRROR.to_owned(),
@@ -174,6 +177,7 @@ fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let Some(stored) = tx.get(&Stored::key())? else {
         return setting.apply(tx);
     };
+
     tx.put(
         &Stored::key(),
         &Stored {
@@ -249,6 +253,7 @@ impl Task for ReadMirror {
                 is_unreviewed: false,
             });
         };
+
         let progress = progress.filter(|progress| head.knows(progress.cursor));
         let next = if is_outdated { Setting::of(tx)? } else { None };
         let except = System::named(tx, MIRROR)?.except;

@@ -107,6 +107,7 @@ pub fn read(
         }
         PeerState::Paired | PeerState::Restored | PeerState::Closed => {}
     }
+
     let their = log::theirs(tx, relationship)?;
     let now = relationship_now(tx.wall(), their.head, heard);
     let found = candidates(tx, relationship, path)?;
@@ -116,6 +117,7 @@ pub fn read(
         place: *place,
         record: *record,
     });
+
     let question = Question {
         peer,
         path,
@@ -135,6 +137,7 @@ pub fn read(
                 &HeldCell::read(&stored)?,
                 path.to_string(),
             )?;
+
             Ok(ReadOutcome::Value {
                 view: Box::new(view),
                 grant: grant.id,
@@ -199,10 +202,12 @@ pub fn stored_value(
     let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else {
         return Ok(None);
     };
+
     let cell = HeldCell::read(&stored)?;
     if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
         return Ok(None);
     }
+
     let relationship = Relationship::load(tx, grant.relationship)?;
     Ok(Some(
         open_held(
@@ -293,6 +298,7 @@ pub fn served(
     );
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
+
     Ok(held_view(
         &relationship.petname,
         grant.shown.to_string(),
@@ -337,6 +343,7 @@ pub fn list(
         }
         view.at = view.at.max(at);
     };
+
     if may_be_listed(tx, relationship)? {
         let mut grants = Grant::open_with(tx, relationship.id)?;
         grants.retain(|grant| {
@@ -347,6 +354,7 @@ pub fn list(
                     .first()
                     .is_some_and(|place| why_not(grant, *place, now, their.head).is_none())
         });
+
         for (grant, places) in grants
             .iter()
             .zip(overlap::current(&Vec::from_iter(&grants)))
@@ -356,6 +364,7 @@ pub fn list(
                 if kind.is_some_and(|kind| kind != selector.kind()) {
                     continue;
                 }
+
                 let at = grant.last_delivery.unwrap_or(grant.not_before);
                 match selector {
                     Selector::Field(path) => {
@@ -384,9 +393,11 @@ pub fn list(
             }
         }
     }
+
     if let Some(only) = only {
         records.retain(|id, _| *id == only.to_string());
     }
+
     records.values_mut().for_each(|view| view.fields.sort());
     let rest = records
         .into_values()
@@ -411,6 +422,7 @@ fn held_of_column(
         let is_held = tx.has(&Key::cell(grant, place, Some(record)))?;
         return Ok(if is_held { vec![record] } else { Vec::new() });
     }
+
     let cursor = page
         .after
         .as_deref()
@@ -418,6 +430,7 @@ fn held_of_column(
     let after = cursor
         .and_then(parse_pseudonym)
         .map(|record| Key::cell(grant, place, Some(record)));
+
     // Pseudonyms sort like their written forms. A cursor of another form could fall anywhere among
     // them.
     let most = if cursor.is_some() && after.is_none() {
@@ -449,6 +462,7 @@ mod tests {
             for record in &records {
                 tx.put_raw(&Key::cell(grant, 0, Some(*record)), vec![0]);
             }
+
             let named = |id: &str| format!("transaction/{id}");
             let after = |after: Option<String>| {
                 held_of_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap()
@@ -461,6 +475,7 @@ mod tests {
                 records,
                 "where it stands among them is not looked for"
             );
+
             let one = |id: &str| {
                 let only = named(id).parse().unwrap();
                 let page = Page {

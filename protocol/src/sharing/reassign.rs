@@ -32,6 +32,7 @@ pub(crate) fn records(
     if records.is_empty() {
         return Ok(marked);
     }
+
     let mut followers = Followers::of(tx)?;
     // A record that this step made has been sent to nobody.
     let made: BTreeSet<&RecordPath> = written
@@ -43,6 +44,7 @@ pub(crate) fn records(
     for (record, now) in records.iter().filter(|(record, _)| !made.contains(record)) {
         losers.extend(Some(whose(tx, record)?).filter(|before| before != now));
     }
+
     let mut under_way = flight::under_way(tx, losers)?;
     for (record, now) in records {
         let before = whose(tx, record)?;
@@ -53,6 +55,7 @@ pub(crate) fn records(
         if matches!(before, Whose::Peer(_)) {
             record::changes_hands(tx, record, written)?;
         }
+
         note(tx, record, *now)?;
         tx.note_changed(record);
         let loses = |peer, selector: &Selector| {

@@ -253,6 +253,7 @@ fn unconfirmed(grant: &Grant) -> Option<Recalled> {
             newest = newest.max(lent.taken_back);
         }
     }
+
     Some(Recalled {
         at: newest?,
         revoked: Revoked {
@@ -326,6 +327,7 @@ pub(crate) fn record_receipt(
         else {
             continue;
         };
+
         let selectors = &loan.revoked.selectors;
         match outcome {
             LoanOutcome::Ended => ended.push(grant.id),

@@ -70,6 +70,7 @@ pub(crate) fn of_selectors<'s>(
         } else {
             one.passed_at
         };
+
         (!own.is_empty()).then(|| Recipient {
             selectors: own,
             passed,
@@ -124,6 +125,7 @@ pub(crate) fn heard<'s>(
         let own = Vec::from_iter(own.cloned());
         (!own.is_empty()).then(|| Recipient::new(one.name, one.site, own))
     };
+
     extra
         .unwrap_or_default()
         .0
@@ -227,6 +229,7 @@ impl Task for OurRecipients {
                     }
                     .into());
                 }
+
                 for (purpose, _) in fitting {
                     let mut all = ours(tx, purpose)?;
                     all.retain(|one| one.name != name);
@@ -248,15 +251,18 @@ fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
         }
         .into());
     }
+
     if !is_host(&new.site) || !new.site.contains('.') || new.site.split('.').any(str::is_empty) {
         return Err(Refusal::BadRecipientSite {}.into());
     }
+
     if !(1..=RECIPIENT_SELECTORS_MAX).contains(&new.selectors.len()) {
         return Err(Refusal::BadRecipientSelection {
             most: RECIPIENT_SELECTORS_MAX as u64,
         }
         .into());
     }
+
     let mut all = ours(tx, purpose)?;
     match all.binary_search_by(|known| known.name.cmp(&new.name)) {
         Ok(index) => all[index] = new,
@@ -268,6 +274,7 @@ fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
         }
         Err(index) => all.insert(index, new),
     }
+
     save(tx, purpose, all);
     Ok(())
 }

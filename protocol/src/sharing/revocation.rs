@@ -57,6 +57,7 @@ pub(crate) fn stop_lending(
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
     }
+
     drop_keys_and_followers(tx, grant, places)?;
     grant.backfill.retain(|(place, _)| !places.contains(place));
     let remaining = grant.live_selectors();
@@ -67,6 +68,7 @@ pub(crate) fn stop_lending(
         forget_end(tx, grant);
         drop_due(tx, grant)?;
     }
+
     grant.save(tx);
     Ok(RevokedGrant {
         mode: grant.mode,
@@ -102,6 +104,7 @@ fn withdraw_flights(
         let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
             continue;
         };
+
         if let Some(cells) = wire.read::<Cells>() {
             for cell in cells
                 .cells

@@ -165,6 +165,7 @@ impl Task for NameAccounts {
         if is_owner_acting(tx)? {
             return Ok(());
         }
+
         let path: FieldPath = OWN_ACCOUNT.parse().expect("it is a path");
         let stored = record::present(tx, &path)?;
         let typed = stored.map(|own| own.value.to_string()).unwrap_or_default();
@@ -248,15 +249,18 @@ impl Task for AddLogin {
             }
             .into());
         }
+
         if !Login::named(tx, &name)?.is_empty() {
             return Err(Refusal::LoginExists { name }.into());
         }
+
         if tx.count_up_to(&Key::table(Table::Logins), LOGINS_MAX)? == LOGINS_MAX {
             return Err(Refusal::TooManyLogins {
                 most: LOGINS_MAX as u64,
             }
             .into());
         }
+
         let login = Login {
             id: LoginId::random(tx.rng),
             name,
@@ -309,6 +313,7 @@ impl Task for FindLogin {
         {
             return Ok(None);
         }
+
         let unreviewed = Unreviewed::of(tx)?;
         Ok(Login::named(tx, &self.name)?
             .into_iter()

@@ -75,6 +75,7 @@ impl Task for Renew {
         if row.is_none() && self.0.is_empty() {
             return Ok(());
         }
+
         let mut asks = Ask::all_open(tx)?;
         let mut grants = Grant::all_open(tx)?;
         asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
@@ -91,6 +92,7 @@ impl Task for Renew {
             .flat_map(|row| &row.fields)
             .filter(|field| field.source == SOURCE_COMPUTED);
         let stale: Vec<FieldName> = fields.map(|field| field.name.clone()).collect();
+
         for name in stale
             .into_iter()
             .filter(|name| is_free(&record.field(name.clone())))
@@ -98,6 +100,7 @@ impl Task for Renew {
             take_out(tx, &record, Some(&name))?;
             Job::reseal(tx, tx.record_tag(&record)[0])?;
         }
+
         for (path, text) in self.0.into_iter().filter(|(path, _)| is_free(path)) {
             let text = text
                 .checked()

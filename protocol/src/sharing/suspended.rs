@@ -50,6 +50,7 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
         if grant.direction != Direction::Given || !has_column {
             continue;
         }
+
         let relationship = Relationship::load(tx, grant.relationship)?;
         take_back(tx, &relationship, &mut grant, &places)?;
         tx.put(&key(&grant), &SuspendedRow(selectors));
@@ -92,6 +93,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
                 lent.push(selector);
             }
         }
+
         if waits && !lent.is_empty() {
             going.push(Terms {
                 selectors: lent,
@@ -123,12 +125,14 @@ pub(crate) fn end(
     let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else {
         return Ok(None);
     };
+
     let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
     if left.is_empty() {
         tx.delete(&key(grant));
     } else {
         tx.put(&key(grant), &SuspendedRow(left));
     }
+
     let delivered_through = grant.delivered_through;
     let ended = RevokedGrant {
         mode: grant.mode,

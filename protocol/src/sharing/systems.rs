@@ -264,6 +264,7 @@ pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) 
     if have_followed(tx, &System::all(tx)?, peer.id)? {
         return say(tx, peer, &body);
     }
+
     let id = tx.random_bytes::<16>();
     tx.put(
         &Key::held_purges_of(peer.id).and(&id),
@@ -354,6 +355,7 @@ pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Opt
             }
         }
     }
+
     Ok(rows
         .get(RELEASED_AT_ONCE - 1)
         .map(|(key, _)| key.as_bytes().to_vec()))
@@ -388,9 +390,11 @@ impl Task for AddSystem {
             }
             .into());
         }
+
         if tx.has(&key(tx, name))? {
             return Err(Refusal::SystemNameTaken { name: self.name }.into());
         }
+
         SHARED.changed(tx, name);
         self.add(tx);
         Ok(())
@@ -493,6 +497,7 @@ impl Done {
         if self.except.len() > EXCEPTIONS_MAX {
             return Err(Refusal::TooMuchToSay {}.into());
         }
+
         let now = System {
             done: before.done.max(self.cursor.position),
             except: self.except,
@@ -560,6 +565,7 @@ impl Task for ListSystems {
                 .collect::<Result<Vec<_>, _>>()?;
             waiting.retain(|listed| listed.position <= system.done);
             let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
+
             waiting.extend(
                 feed::after(tx, system.done, 1)?
                     .first()
@@ -625,6 +631,7 @@ impl Task for AddKey {
             Some(system) => drop(System::named(tx, system)?),
             None => {}
         }
+
         ApiKey {
             id: KeyId::random(tx.rng),
             name,
@@ -717,6 +724,7 @@ impl Task for ChangeWebhook {
             .url
             .or_else(|| system.webhook.as_ref().map(|webhook| webhook.url.clone()));
         let url = url.ok_or(Refusal::NoWebhook { name: self.system })?;
+
         let (secret, change) = match system.webhook.take() {
             None => (self.secret, SecretChange::First),
             Some(Webhook { secret, .. }) if self.replaces_secret => {
@@ -777,6 +785,7 @@ mod tests {
                     webhook,
                 }
                 .add(tx);
+
                 for secret in ["b", "c"] {
                     tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
                     let system = "crm".into();
@@ -790,6 +799,7 @@ mod tests {
                     .run(tx)
                     .unwrap();
                 }
+
                 let bell = System::named(tx, "crm").unwrap().bell().unwrap();
                 let signing = |halves: u32| {
                     String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)))

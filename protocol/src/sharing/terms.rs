@@ -134,6 +134,7 @@ impl Proposal {
                 signature,
             });
         }
+
         log::append(tx, peer, &self.body, None)?;
         Ok(self.save_step(tx, peer)?)
     }
@@ -222,6 +223,7 @@ fn propose(
     if let Some(open) = all.iter().find(is_same) {
         return Ok(open.clone());
     }
+
     if all.len() >= KEPT_MAX {
         return Err(Refusal::TooManyCases {
             peer: peer.petname,
@@ -230,10 +232,12 @@ fn propose(
         }
         .into());
     }
+
     let first = sets::salted(tx, clauses);
     if !fits(&first) {
         return Err(Refusal::TermsTooLong {}.into());
     }
+
     let mut proposal = Proposal::start(
         tx,
         &peer,
@@ -255,6 +259,7 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>>
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
+
     let own = log::own(tx, peer)?;
     let theirs = log::theirs(tx, peer)?;
     // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
@@ -320,6 +325,7 @@ impl Case for Proposal {
             self.save(tx);
             return Ok(());
         }
+
         loans.iter().for_each(|loan| tx.delete(&receipt::key(loan)));
         tx.delete(
             &Self::prefix(Shelf::Open)

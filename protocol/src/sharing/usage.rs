@@ -161,6 +161,7 @@ pub(crate) fn report_passed(
             to: at,
         });
     }
+
     grant.uses = grant.uses.saturating_add(places.len() as u64);
     grant.last_use = Some(at);
     grant.save(tx);
@@ -175,6 +176,7 @@ pub(crate) fn report_passed(
         &extras,
         None,
     )?;
+
     let lines = lines
         .into_iter()
         .map(|line| (line, note.clone(), Went::To(to.to_owned())))
@@ -308,6 +310,7 @@ impl Uses {
         if peer.state != PeerState::Closed || !peer.may_be_told() {
             return Ok(());
         }
+
         // The counts of others stay in memory, where they survive if the peer makes this step fail.
         Self::store(
             tx,
@@ -330,6 +333,7 @@ impl Uses {
                 count.reason.clear();
                 key = Key::uses(relationship, grant, selector, tx.reason_tag(""));
             }
+
             let stored: Option<Count> = tx.get(&key)?;
             let sum = match stored {
                 Some(stored) => Count {
@@ -359,6 +363,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? else {
             continue;
         };
+
         if key.last_id() != KEPT_TAG {
             let line = UseLine {
                 grant: grant_id,
@@ -368,6 +373,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
                 from: count.from,
                 to: count.to,
             };
+
             let went = if key.last_id() == DOWNLOAD_TAG {
                 Went::IntoFile
             } else {
@@ -388,10 +394,12 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         }
         grant.save(tx);
     }
+
     add_kept(tx, relationship, &mut lines)?;
     if lines.is_empty() {
         return Ok(());
     }
+
     let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines
         .iter()
         .cloned()
@@ -409,6 +417,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         .any(|note| *note != UseNote::default())
         .then_some(UseNotes(notes));
     let body = Used { lines: counts };
+
     let sequence = log::append_with(
         tx,
         relationship,
@@ -445,6 +454,7 @@ fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> Stor
                     from: at,
                     to: at,
                 };
+
                 (
                     line,
                     UseNote {
@@ -535,6 +545,7 @@ pub(crate) fn answered(
         to: at,
     };
     let log = log::own(tx, relationship)?.log;
+
     keep(
         tx,
         relationship,
@@ -544,6 +555,7 @@ pub(crate) fn answered(
         at,
         vec![(line, note, Went::Nowhere)],
     )?;
+
     grant_history::of_selectors(
         tx,
         relationship,
@@ -587,6 +599,7 @@ impl EntryHandler for Used {
         {
             return Ok(());
         }
+
         let mut lines = Vec::new();
         let mut notes = said
             .extras()
@@ -596,6 +609,7 @@ impl EntryHandler for Used {
             .into_iter();
         let downloaded = said.extras().get::<DownloadedLines>().unwrap_or_default().0;
         let passed_to = said.extras().get::<PassedTo>().map(|passed| passed.0);
+
         for (index, line) in (0..).zip(&said.body().lines) {
             let note = notes.next().unwrap_or_default();
             let grant = Grant::find(tx, peer.id, line.grant)?;
@@ -603,6 +617,7 @@ impl EntryHandler for Used {
                 grant.direction == Direction::Given && grant.lent(line.selector).is_some()
             });
             let Some(mut grant) = known else { continue };
+
             let place = [usize::from(line.selector)].into();
             let at = said.at().max(grant.not_before).min(tx.wall());
             let passed_to = passed_to
@@ -614,6 +629,7 @@ impl EntryHandler for Used {
                 grant.save(tx);
                 grant_history::of_selectors(tx, peer, "used", &grant, &place, said.at());
             }
+
             // A line without a count says that a system keeps the value, whether or not its note
             // says so too.
             let note = UseNote {
@@ -623,10 +639,12 @@ impl EntryHandler for Used {
             if note.kept {
                 grant_history::of_selectors(tx, peer, "kept", &grant, &place, said.at());
             }
+
             let is_download = downloaded.contains(&index);
             if is_download {
                 downloads::heard(tx, &grant, line.selector);
             }
+
             let went = if is_download {
                 Went::IntoFile
             } else {
@@ -634,6 +652,7 @@ impl EntryHandler for Used {
             };
             lines.push((line.clone(), note, went));
         }
+
         let log = log::theirs(tx, peer)?.log;
         Ok(keep(
             tx,
@@ -663,12 +682,14 @@ impl EntryHandler for Used {
         if count == 0 {
             return Ok(kept);
         }
+
         let used = names
             .of_grants("log-used", &places(true))?
             .fact("count", count);
         if kept.selectors.is_empty() {
             return Ok(used);
         }
+
         Ok(LogLine {
             id: "log-used-and-kept",
             ..used
@@ -700,6 +721,7 @@ mod tests {
                     tx.now,
                 );
             }
+
             uses.write(tx).unwrap();
             tx.scan::<Count>(&Key::uses_of(peers[0].ours), None, SELECTORS_MAX)
                 .unwrap()

@@ -111,6 +111,7 @@ impl Job {
         {
             selectors.extend(earlier);
         }
+
         selectors.sort_unstable();
         selectors.dedup();
         tx.put(

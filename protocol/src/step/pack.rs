@@ -152,12 +152,14 @@ impl Pack {
         let first = tag(&mut left)?;
         let mut shapes = Vec::new();
         let mut members = Vec::with_capacity(64);
+
         while !left.is_empty() {
             let tag = tag(&mut left)?;
             let number = usize::from(*left.split_off_first()?);
             if number == shapes.len() {
                 shapes.push(part(&mut left)?);
             }
+
             let shape = shapes.get(number)?.clone();
             let rest = part(&mut left)?;
             members.push(Member {
@@ -189,6 +191,7 @@ fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128,
         cut(first, lower, bound, store);
         return cut(bound + 1, upper, last, store);
     }
+
     let mut plain = Zeroizing::new(Vec::with_capacity(size_bytes));
     plain.extend_from_slice(&VERSION);
     plain.extend_from_slice(&first.to_be_bytes());

@@ -43,6 +43,7 @@ pub(crate) fn enter(
     {
         tx.rng.fill_bytes(&mut shown);
     }
+
     tx.put(&index.and(&shown), &ShownRow { relationship, id });
     Ok(shown)
 }

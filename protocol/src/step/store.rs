@@ -209,6 +209,7 @@ impl View for Overlay<'_> {
         if above.is_empty() {
             return self.below.scan(prefix, after, limit);
         }
+
         // The batch may delete rows that are read here, so more than `limit` are read.
         let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = self
             .below

@@ -562,6 +562,7 @@ impl CellPlace<'_> {
             self.selector.text().as_bytes(),
             "it is this selector's"
         );
+
         let record = self.record.map_or([0; 16], |record| *record.as_bytes());
         Aad::new(b"cell")
             .hash(self.relationship)

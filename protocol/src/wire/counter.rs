@@ -39,6 +39,7 @@ impl Fetch<'_> {
             Padding::None,
             rng,
         );
+
         let signature = key
             .sign(ISSUED, &self.signed(&ciphertext, &sealed))
             .to_vec();
@@ -95,6 +96,7 @@ pub fn fetched(
             .try_into()
             .is_ok_and(|signature| code.key().verify(domain, &signed, signature).is_ok())
     };
+
     let invitation = |ciphertext: &[u8], sealed: &[u8]| {
         let (sealing, aad) = fetch.sealing(&secret.decapsulate(ciphertext.try_into().ok()?).ok()?);
         Invitation::from_bytes(
@@ -109,6 +111,7 @@ pub fn fetched(
         )
         .ok()
     };
+
     match answer {
         PairAnswer::Issued {
             ciphertext,

@@ -138,12 +138,14 @@ impl Extras {
             }
             extras.0.insert(number, content);
         }
+
         if extras
             .even()
             .any(|number| !even_numbers(kind).contains(&number))
         {
             return Err(DecodeError::Unknown);
         }
+
         if extras.are_within_limits(kind) {
             Ok(extras)
         } else {

@@ -80,15 +80,18 @@ impl Frame {
             0 => return Err(DecodeError::Malformed),
             newer => return Err(DecodeError::Newer(newer)),
         }
+
         let (to, from, reply, part): (LinkEnd, LinkEnd, BoxName, Part) = codec::take(&mut body)?;
         if body.len() > part.body_max_bytes() {
             return Err(DecodeError::TooLarge);
         }
+
         if (to == LinkEnd::NONE) != (part == Part::Open)
             || from == LinkEnd::NONE && part != Part::Close
         {
             return Err(DecodeError::Malformed);
         }
+
         Ok(Self {
             to,
             from,

@@ -79,6 +79,7 @@ impl Header {
                     .expect("4 bytes of a fixed layout"),
             )
         };
+
         let header = Self {
             log: LogId::from_bytes(bytes[2..18].try_into().expect("16 bytes of a fixed layout")),
             sequence: u64::from_le_bytes(

@@ -86,6 +86,7 @@ pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
     if !sized {
         return None;
     }
+
     let expires = Timestamp::from_millis(u64::from_le_bytes(bytes[18..26].try_into().ok()?));
     let hint = Hint {
         tag: bytes[2..18].try_into().ok()?,

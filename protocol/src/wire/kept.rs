@@ -76,6 +76,7 @@ impl Kept {
         let Ok(Post::Kept { sealed, .. }) = Post::read(post) else {
             return None;
         };
+
         let plain = open(
             &key_of(forward),
             Domain::Kept,
@@ -84,6 +85,7 @@ impl Kept {
             Padding::Steps,
         )
         .ok()?;
+
         Self::decode(&plain)
             .ok()
             .filter(|kept| kept.sync.is_within_limits())

@@ -92,12 +92,14 @@ impl Post {
         if bytes.len() > POST_MAX_BYTES {
             return Err(DecodeError::TooLarge);
         }
+
         let (version, mut tail) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
         match u16::from_le_bytes(*version) {
             VERSION => {}
             0 => return Err(DecodeError::Malformed),
             newer => return Err(DecodeError::Newer(newer)),
         }
+
         let post = match codec::take(&mut tail)? {
             Head::Frame => return Ok(Self::Frame(tail.to_vec())),
             Head::Kept { slot } => {
@@ -117,6 +119,7 @@ impl Post {
             Head::Choice(envelope) => Self::Choice(envelope),
             _ => return Err(DecodeError::Malformed),
         };
+
         let is_sized = post
             .fixed_bytes()
             .map_or(tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES, |size| {
@@ -429,6 +432,7 @@ impl Envelope {
         if plain.len() > size {
             return None;
         }
+
         plain.resize(size, 0);
         let sealed = seal(
             &shared,
@@ -438,6 +442,7 @@ impl Envelope {
             Padding::None,
             rng,
         );
+
         Some(Self {
             ciphertext: ciphertext.to_vec(),
             sealed,

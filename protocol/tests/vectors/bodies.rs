@@ -124,6 +124,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         let json = shown(&body);
         (name, of(body), json)
     }
+
     let read = |record| Read {
         grant: grant(),
         selector: 0,
@@ -137,6 +138,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
         nonce: bytes16("nonce"),
         outcome,
     };
+
     vec![
         one(
             "Paired",
@@ -526,6 +528,7 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
         grants
     ];
     let mut resumed = Resumed::of_grants(Vec::new(), held);
+
     resumed.open.extend(vec![
         Open {
             case: 2,
@@ -612,6 +615,7 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
     };
     let route = RouteId::from_bytes(bytes16("route"));
     let mut unknown_purpose = granted(&["contact/me/city"], Mode::Follow, None).encode();
+
     // The purpose's first letter becomes a space; the text stays UTF-8.
     let place = unknown_purpose
         .windows(15)
@@ -624,6 +628,7 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
         .position(|bytes| bytes == b"CustomerCare")
         .unwrap();
     odd_offer[place] = b' ';
+
     vec![
         (
             "a name of 65 bytes",

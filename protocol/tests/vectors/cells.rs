@@ -53,6 +53,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
         )
         .unwrap();
         assert_eq!(CellContent::decode(&plain).unwrap().value, cell.value);
+
         vectors.push(json!({
             "name": name, "cell": cell.shown(), "tag": hex(&cell.tag), "log": hex(cell.log.as_bytes()),
             "grant": hex(cell.grant.as_bytes()), "agreement": hex(&cell.agreement), "aad": hex(&cell.aad()),
@@ -149,6 +150,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
             .is_err(),
             "{name}"
         );
+
         refused.push(json!({
             "name": name, "cell": cell.shown(), "tag": hex(&cell.tag), "log": hex(cell.log.as_bytes()),
             "grant": hex(cell.grant.as_bytes()), "agreement": hex(&cell.agreement), "sealed": hex(&sealed),
@@ -215,6 +217,7 @@ fn hints_keep_to_their_vectors() {
             tags.push(json!({ "hour": hour, "from": from, "tag": hex(&hint::tag(&key, hour, from_inviter)) }));
         }
     }
+
     let good = hint::encode(&key, true, now);
     let changed = |change: fn(&mut Vec<u8>)| {
         let mut bytes = good.clone();
@@ -267,6 +270,7 @@ fn hints_keep_to_their_vectors() {
         ("another expiry", changed(|bytes| bytes[18] ^= 1), T0, false),
     ];
     let mut shown = Vec::new();
+
     for (name, bytes, now, taken) in cases {
         let hint = hint::decode(&bytes, Timestamp::from_millis(now));
         assert_eq!(
@@ -277,6 +281,7 @@ fn hints_keep_to_their_vectors() {
         shown.push(json!({ "name": name, "now": now, "hint": hex(&bytes),
             "outcome": if taken { "taken" } else { "dropped" } }));
     }
+
     check(
         "hints.json",
         "Tags of three hours and both directions, and hints that are taken or dropped. The inviter makes the first at `now`. Each case meets a scanner that has taken no hint yet.",

@@ -93,6 +93,7 @@ fn what_is_encoded_keeps_to_its_vectors_and_what_is_not_canonical_is_refused() {
         let value = value.checked().unwrap();
         let bytes = value.encode();
         assert_eq!(Value::decode(&bytes).as_ref(), Ok(&value), "{name}");
+
         let mut vector = json!({ "name": name, "type": "Value" });
         let parts = vector.as_object_mut().unwrap();
         if bytes.len() <= 4_096 {
@@ -124,6 +125,7 @@ fn what_is_encoded_keeps_to_its_vectors_and_what_is_not_canonical_is_refused() {
             other => panic!("{name}: {other:?}"),
         };
         assert_eq!(outcome, refusal, "{name}");
+
         let mut case = json!({ "name": name, "type": kind, "refusal": refusal });
         let parts = case.as_object_mut().unwrap();
         if bytes.len() <= 4_096 {
@@ -159,6 +161,7 @@ fn hazards() -> Vec<Hazard> {
         bytes.extend([9; 32]);
         bytes
     };
+
     // The same bytes with a valid selector decode, so the cases below fail because of their
     // selector.
     let good = [0, 1, b'a', 1, b'b', 1, b'c'];

@@ -81,6 +81,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         until: at(1_800_000_000_000),
         signature: Vec::new(),
     };
+
     proof.signature = signer
         .sign(
             DomainProof::SIGNED_AS,
@@ -96,6 +97,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let restored = RestoreProof::new(&restorer, &tag(), Role::Inviter, &offer);
     let live = SigningIdentity::from_bytes(&bytes32("live key"));
     let readers_log = bytes16("reader's log");
+
     let live_proof = LiveProof::new(
         &live,
         &tag(),
@@ -111,6 +113,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             count
         ])
     };
+
     let undelivered = UndeliveredLoan {
         grant: bytes16("grant").into(),
         is_taken_back: true,
@@ -129,6 +132,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             }],
         }
     };
+
     let notes = |reason: &str| {
         UseNotes(vec![UseNote {
             reason: reason.into(),
@@ -142,6 +146,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         records: 2,
         fields: vec![FieldName::parse("total").unwrap()],
     };
+
     let outcome_of = |parts| Outcome {
         parts,
         done: Vec::new(),
@@ -158,6 +163,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             until,
             ground,
         };
+
         let crm = SystemOutcome {
             name: "crm".into(),
             given: Vec::new(),
@@ -172,6 +178,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             }],
         }
     };
+
     let boxes = |markets: &[&str]| {
         let at = |market: &&str| BoxAddress {
             market: MarketUrl::parse(market).unwrap(),
@@ -187,6 +194,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         };
         NamedRecipients(all.iter().map(one).collect())
     };
+
     let extras = [
         on("RightRequested", &AnswerKey(vec![7; 1_216]), "read"),
         on("RightRequested", &AnswerKey(vec![7; 32]), "malformed"),
@@ -301,6 +309,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         ),
         on("Device, state", &UndeliveredLoans(Vec::new()), "malformed"),
     ];
+
     let many = |count: u8| {
         [1, 0]
             .into_iter()
@@ -357,6 +366,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             "malformed",
         ),
     ];
+
     let cases = cases.map(|(name, kind, bytes, expected)| {
         assert_eq!(outcome(kind, &bytes), expected, "{name}");
         json!({ "name": name, "kind": kind, "bytes": hex(&bytes), "outcome": expected })

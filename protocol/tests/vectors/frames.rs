@@ -59,6 +59,7 @@ fn every_part_of_a_frame_has_one_encoding() {
     ];
     let ping = frame(Part::Ping, b"");
     let head = ping.encode()[..50].to_vec();
+
     let broken = [
         (
             "a newer version",
@@ -106,6 +107,7 @@ fn every_part_of_a_frame_has_one_encoding() {
             0,
         ),
     ];
+
     let parts =
         json!({ "frames": frames.each_ref().map(accepted), "refused": broken.map(refused) });
     check(

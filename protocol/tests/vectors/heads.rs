@@ -233,6 +233,7 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         if let Some(at) = at {
             take_head(&mut home, &log, COUNT, at);
         }
+
         let became = match read(&mut home, now, CITY) {
             Ok(value) if value == "Lyon" => "read",
             Err(StepError::Refused(Refusal::LeaseOver { .. })) => "lease_over",

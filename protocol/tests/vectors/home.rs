@@ -107,6 +107,7 @@ impl Home {
             vault,
             id: RelationshipId::from_bytes([STUCK; 16]),
         };
+
         let new = NewRelationship {
             side,
             petname: their_name.to_owned(),
@@ -127,6 +128,7 @@ impl Home {
             their_static: theirs.agreement.public(),
             keys: schedule(),
         };
+
         home.step(T0, &mut rng, |tx| {
             let mut relationship = Relationship::create(tx, new, Timestamp::from_millis(T0))?;
             relationship.state = PeerState::Paired;

@@ -183,6 +183,7 @@ fn said_cells(name: &'static str, cells: Vec<(u16, Cell)>) -> Said {
         .iter()
         .map(|(place, cell)| cell.reference(*place))
         .collect();
+
     Said {
         name,
         body: Body::Cells(Cells {
@@ -394,6 +395,7 @@ impl Making {
             self.padding,
             &mut rng("body"),
         );
+
         let payload = match &self.payload {
             Some(plain) => seal(
                 &payload_key,
@@ -405,6 +407,7 @@ impl Making {
             ),
             None => Vec::new(),
         };
+
         let header = Header {
             log: self.log,
             sequence: self.sequence,
@@ -418,6 +421,7 @@ impl Making {
         let signature = SigningIdentity::from_bytes(&self.signer)
             .sign(self.domain, &header)
             .to_vec();
+
         WireEntry {
             header,
             signature,
@@ -639,6 +643,7 @@ fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
             Err(stop) => stopped(stop),
         };
         assert_eq!(became, outcome, "{name}");
+
         let count_now = if became == "taken" { count + 1 } else { count };
         let mut case = json!({ "name": name, "after": count, "now": now, "entry": shown(&entry), "outcome": outcome });
         if became == "taken" {

@@ -66,6 +66,7 @@ fn broken_profiles() -> Vec<(&'static str, Sealed)> {
     let says = |plain: Vec<u8>| -> Sealed {
         Box::new(move |key, tag| sealed_profile(key, tag, 2, &plain, Padding::Padme))
     };
+
     vec![
         (
             "of the other role",
@@ -199,6 +200,7 @@ impl Invited {
                 pairings.invite(tx, &addresses, lifetime, Default::default())
             })
             .unwrap();
+
         Self {
             home,
             pairings,
@@ -231,11 +233,13 @@ impl Invited {
         let Some(PairAnswer::Second { attempt, noise }) = self.ask(T0, LINK, first) else {
             panic!("no second")
         };
+
         let (scanner, noise) = scanner.on_second(&noise, &mut self.rng).unwrap();
         let third = PairRequest::Third { attempt, noise };
         let Some(PairAnswer::Fourth { noise }) = self.ask(T0, LINK, third) else {
             panic!("no fourth")
         };
+
         let (paired, noise) = scanner.on_fourth(&noise, &mut self.rng).unwrap();
         (paired, attempt, noise)
     }
@@ -264,6 +268,7 @@ fn an_inviter_takes_a_profile_as_the_document_seals_it_and_none_of_the_broken_on
         Invited::new().fifth(&good),
         Some(PairAnswer::Done { .. })
     ));
+
     for (name, sealed) in broken_profiles() {
         assert_eq!(
             Invited::new().fifth(&sealed),
@@ -325,6 +330,7 @@ fn an_attempt_is_named_and_keeps_to_its_link() {
         else {
             panic!("no second")
         };
+
         let (_, noise) = scanner.on_second(&noise, &mut invited.rng).unwrap();
         let third = |attempt| PairRequest::Third {
             attempt,
@@ -343,12 +349,14 @@ fn an_attempt_is_named_and_keeps_to_its_link() {
             "it harms nobody"
         );
     }
+
     let mut invited = Invited::new();
     let (_, attempt, noise) = invited.up_to_fifth();
     assert_eq!(
         invited.ask(T0, LINK, PairRequest::Declined { attempt }),
         Some(PairAnswer::Failed)
     );
+
     let late = PairRequest::Fifth {
         attempt,
         noise,

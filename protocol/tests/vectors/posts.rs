@@ -352,6 +352,7 @@ fn posts_keep_to_their_vectors() {
             "does_not_open",
         ),
     ];
+
     let all = others.into_iter().chain(
         broken()
             .into_iter()
@@ -363,6 +364,7 @@ fn posts_keep_to_their_vectors() {
         json!({ "name": name, "bytes": hex(&bytes[..used]), "size": bytes.len(), "id": hex(&Post::id(&bytes)),
             "outcome": expected })
     });
+
     check(
         "posts.json",
         "Posts about wishes and offers, and what their receiver makes of them. `bytes` go on with zeros up to `size`. \

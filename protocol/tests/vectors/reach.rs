@@ -35,6 +35,7 @@ fn texts() -> Vec<Value> {
         "https://d",
         "https://e",
     ];
+
     let cases: [(&str, bool, &[&str]); 4] = [
         ("an address and a box", true, &["https://market.example"]),
         (
@@ -49,6 +50,7 @@ fn texts() -> Vec<Value> {
         ),
         ("a code", true, &["https://market.example"]),
     ];
+
     let case = |(name, has_address, markets): (&str, bool, &[&str])| {
         let named = |market: &&str| MarketBox {
             market: (*market).to_owned(),
@@ -59,6 +61,7 @@ fn texts() -> Vec<Value> {
             addresses: Vec::from_iter(has_address.then(|| address.clone())),
             boxes,
         };
+
         let text = if name == "a code" {
             CounterCode::new(
                 SigningIdentity::from_bytes(&bytes32("code key")).public(),
@@ -197,6 +200,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         sequence: 7,
         hash: bytes32("newest"),
     };
+
     let with = |count| Kept {
         at: at(1_795_000_000_000),
         sync: Sync {
@@ -214,6 +218,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
     };
     let post = seal(&with(1), "forward", binding);
     assert_eq!(Kept::open(&post, &key("forward"), &binding), Some(with(1)));
+
     let another = LogId::from_bytes(bytes16("another log"));
     let refused = [
         (
@@ -269,6 +274,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             seal(&with(17), "forward", binding),
         ),
     ];
+
     let refused = refused.map(|(name, post)| {
         assert_eq!(Kept::open(&post, &key("forward"), &binding), None, "{name}");
         json!({ "name": name, "post": hex(&post) })

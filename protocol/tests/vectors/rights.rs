@@ -35,6 +35,7 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
         Contents::open(&sealed, secret(), place).as_ref(),
         Some(&contents)
     );
+
     for elsewhere in [
         Place { part: 0, ..place },
         Place {
@@ -48,6 +49,7 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     ] {
         assert_eq!(Contents::open(&sealed, secret(), elsewhere), None);
     }
+
     let bodies = Right::iter().map(|right| Requested {
         request,
         right,
@@ -59,11 +61,13 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     });
     let mut requests = Vec::new();
     let mut refused = Vec::new();
+
     for body in bodies {
         let shown = shown(&body);
         let body = Body::RightRequested(body);
         let mut bytes = body.encode();
         requests.push(json!({ "body": shown, "bytes": hex(&bytes) }));
+
         // Versions 1 and 2 change places.
         bytes[0] = 3 - bytes[0];
         assert_eq!(
@@ -73,6 +77,7 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
         refused
             .push(json!({ "right": shown["right"], "bytes": hex(&bytes), "refusal": "malformed" }));
     }
+
     let part = json!({
         "tag": hex(&tag()), "seed": hex(&seed), "request": hex(&bytes16("request")), "part": 1,
         "contents": shown(&contents), "sealed": hex(&sealed),

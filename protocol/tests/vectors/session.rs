@@ -228,6 +228,7 @@ fn lender_was_put_back() -> Value {
     let (mut sessions, welcome) = asked(&mut Home::of(Side::Scanner), RESTORE_GENERATION, &noise);
     let (_, refused) = asked(&mut Home::of(Side::Scanner), 0, &noise);
     assert_eq!(refused, None, "under no other generation");
+
     let hello = SessionRequest::Hello {
         route: holder.route,
         generation: RESTORE_GENERATION,
@@ -238,6 +239,7 @@ fn lender_was_put_back() -> Value {
     let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else {
         panic!("no welcome")
     };
+
     let (keys, _) = initiator.finish(&noise).unwrap();
     let offer = Offer {
         log: LogId::from_bytes(bytes16("new log")),
@@ -250,6 +252,7 @@ fn lender_was_put_back() -> Value {
         heard.offer.as_ref().map(|offer| (offer.log, offer.chain)),
         says.offer.as_ref().map(|o| (o.log, o.chain))
     );
+
     let request = SessionRequest::Sealed {
         session: session_id(),
         counter: 0,
@@ -274,6 +277,7 @@ fn holder_asks() -> Value {
     ]
     .concat();
     let keys = relationship.speaking();
+
     let hello = home
         .step(NOW, &mut TestRng::given(&drawn), |tx| {
             Ok(sessions.hello(tx, &relationship, keys, LINK, OutboundId(9)))
@@ -290,6 +294,7 @@ fn holder_asks() -> Value {
         panic!("no hello")
     };
     assert_eq!(route, lender.route);
+
     let prologue = prologue(&lender, &holder, Role::Scanner, 0);
     let psk = schedule().session_psk;
     let theirs = holder.agreement.public();
@@ -312,6 +317,7 @@ fn holder_asks() -> Value {
             link: LINK
         })
     );
+
     let request = home
         .step(NOW, &mut TestRng::named("request of the holder"), |tx| {
             Ok(sessions.message(
@@ -326,12 +332,14 @@ fn holder_asks() -> Value {
         })
         .unwrap()
         .unwrap();
+
     let Ok(SessionRequest::Sealed {
         counter: 0, sealed, ..
     }) = SessionRequest::decode(&request)
     else {
         panic!("no request")
     };
+
     let said = Sync::decode(&keys.open_message(0, MessageKind::Request, &sealed).unwrap()).unwrap();
     json!({
         "prologue": hex(&prologue), "hello_dice": hex(&rng("hello of the holder")), "hello": hex(&hello),
@@ -434,6 +442,7 @@ fn requests(log: &Log) -> Vec<Value> {
         *sealed.last_mut().unwrap() ^= 1;
         sealed
     };
+
     let as_answer = keys.seal_message(
         9,
         MessageKind::Answer,
@@ -442,6 +451,7 @@ fn requests(log: &Log) -> Vec<Value> {
     );
     let mut long = plain.clone();
     assert_eq!(long[2], 1);
+
     long.splice(2..3, [251, 1, 0]);
     let entry = log.entries[0].clone();
     let with = |heads: usize, have: usize, entries: usize| {
@@ -460,6 +470,7 @@ fn requests(log: &Log) -> Vec<Value> {
         }
         .encode()
     };
+
     let cases = vec![
         ("the first", 5, good(5), "taken"),
         ("one that overtook it", 3, good(3), "taken"),
@@ -558,6 +569,7 @@ fn requests(log: &Log) -> Vec<Value> {
         ),
     ];
     let mut shown = Vec::new();
+
     for (name, counter, sealed, outcome) in cases {
         let became = match sessions.open_request(live(), counter, &sealed) {
             Ok(_) => "taken",

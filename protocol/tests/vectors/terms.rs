@@ -44,6 +44,7 @@ pub fn negotiation(verbs: &[Verb], for_ask: bool) -> Negotiation {
         until: for_ask.then(|| at(1_800_000_000_000)),
         steps: Vec::new(),
     };
+
     for (round, verb) in verbs.iter().enumerate() {
         let signer = identity(["person", "company"][round % 2]);
         let time = at(1_795_000_000_000 + round as u64);
@@ -77,6 +78,7 @@ fn terms_keep_to_their_vectors() {
         json!({ "name": name, "bytes": hex(&body.encode()), "text_hash": hex(&text_hash(body.text())),
             "statements": statements, "agreement": hex(&body.agreement(&parties).unwrap()) })
     });
+
     check(
         "terms.json",
         "Terms between a person who scanned and a company that invited: bodies, signed statements and hashes. \

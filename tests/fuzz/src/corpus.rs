@@ -57,6 +57,7 @@ fn what_fuzzers_found_stays_mended() {
         .collect();
     let named: BTreeSet<_> = TARGETS.iter().map(|(name, _)| (*name).to_owned()).collect();
     assert_eq!(kept, named, "a corpus for every target, and no other");
+
     for (name, target) in TARGETS {
         let mut inputs: Vec<_> = fs::read_dir(corpora.join(name))
             .unwrap()
@@ -64,6 +65,7 @@ fn what_fuzzers_found_stays_mended() {
             .collect();
         inputs.sort();
         assert!(!inputs.is_empty(), "{name} has no input");
+
         target(&[]);
         for input in inputs {
             println!("{}", input.display());

@@ -71,6 +71,7 @@ impl Play {
                 (world.stopped_copy(), person, vendor)
             };
         }
+
         let (mut world, person, vendor) =
             PAIRED.with(|(world, person, vendor)| (world.stopped_copy(), *person, *vendor));
         world.wiretap = Some(Vec::new());
@@ -91,6 +92,7 @@ impl Play {
         if self.grant.is_some() {
             return;
         }
+
         let terms = Terms {
             mode: if what & 0x10 == 0 {
                 Mode::Follow
@@ -100,6 +102,7 @@ impl Play {
             lease: (what & 0x20 != 0).then_some(Duration::from_secs(10)),
             until: (what & 0x40 != 0).then_some(Duration::from_secs(3_600)),
         };
+
         let command = self
             .world
             .grant_command(self.person, self.vendor, &[LENT], &terms);
@@ -124,6 +127,7 @@ impl Play {
             None if !self.unsure => return,
             _ => self.world.command(self.person, all),
         };
+
         match came {
             Came::Answer(Ok(_)) => {
                 self.unsure = false;
@@ -139,6 +143,7 @@ impl Play {
             let Came::Answer(Ok((fields, _))) = self.world.command(self.vendor, command) else {
                 continue;
             };
+
             for field in fields {
                 let text = text_of(&field.value);
                 assert_ne!(path, KEPT, "what was never lent is read: {text}");
@@ -211,6 +216,7 @@ impl Play {
                 if frames == 0 {
                     return;
                 }
+
                 let mut frame = self.world.wiretap.as_ref().expect("it listens")
                     [usize::from(which) % frames]
                     .clone();
@@ -229,6 +235,7 @@ impl Play {
                 self.send(node, what & 0x40 != 0, channel, script.bytes().to_vec());
             }
         }
+
         if self.world.nodes[self.person.0].engine.is_none() && !self.world.starts_later(self.person)
         {
             self.world.start(self.person);
@@ -260,6 +267,7 @@ pub fn engines(bytes: &[u8]) {
         let Some(what) = script.byte() else { break };
         play.step(what, &mut script);
     }
+
     play.world.heal();
     play.world.settle();
     play.read();

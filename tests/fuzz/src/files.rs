@@ -31,6 +31,7 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
         import::read(bytes, hints),
         "an import depends on more than the file"
     );
+
     match once {
         Ok(read) => {
             for record in &read.records {
@@ -138,6 +139,7 @@ pub fn health(bytes: &[u8]) {
     let Ok(read) = import::read(bytes, Hints::of("", Some(Format::AppleHealth), None)) else {
         return;
     };
+
     let merge = |stored| {
         health::merge(read.records.iter().cloned().collect(), stored)
             .expect("the reader made them")
@@ -158,6 +160,7 @@ pub fn health(bytes: &[u8]) {
         };
         records.iter().filter_map(series).collect()
     };
+
     let figures = |mut records: Records| {
         records.retain(|kind, _| kind != health::KIND);
         records
@@ -188,6 +191,7 @@ pub fn mail(mut bytes: &[u8]) {
         )
         .is_sound()
     );
+
     let survey = Survey::read(&mut bytes).expect("memory can be read");
     assert!(
         survey
@@ -218,6 +222,7 @@ pub fn reply(bytes: &[u8]) {
                 .contains(|letter: char| letter.is_control() || letter == '/')
         }));
     }
+
     let unwrapped = import::paper::mail::Unwrapped::of(bytes);
     let received = import::paper::mail::receive(import::paper::mail::UNWRAP.replay(bytes, b""));
     for all in std::iter::once(unwrapped).chain(received) {

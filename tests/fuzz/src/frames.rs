@@ -30,6 +30,7 @@ pub fn frames(bytes: &[u8]) {
                         .all(|(_, value)| value.clone().checked().is_ok())
                 );
             }
+
             let mut again = Vec::new();
             let mut frame = |frame: &[u8]| {
                 again.extend([b"D", &(frame.len() as u32).to_le_bytes()[..], frame].concat());
@@ -45,9 +46,11 @@ pub fn frames(bytes: &[u8]) {
         Ok(Err(error)) => drop(Failure::from(error)),
         Err(_) => {}
     }
+
     if let Ok(heads) = Heads::receive(HEADS.replay(bytes, FILE), 1) {
         assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
     }
+
     if let Ok(Some((format, reading))) = paper::receive(PAPER.replay(bytes, FILE)) {
         let paper = Paper {
             original: paper::fingerprint(FILE),
@@ -63,6 +66,7 @@ pub fn frames(bytes: &[u8]) {
                 .all(|(_, value)| value.checked().is_ok())
         );
     }
+
     if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
         let kept: usize = members
             .flatten()

@@ -53,6 +53,7 @@ pub fn invitation(bytes: &[u8]) {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
     }
+
     let text = String::from_utf8_lossy(bytes);
     let found = Invitation::find(&text);
     let is_whole = text.len() <= INVITATION_SEARCHED_MAX_BYTES && Invitation::parse(&text).is_ok();
@@ -60,6 +61,7 @@ pub fn invitation(bytes: &[u8]) {
         found.is_ok() || !is_whole,
         "a search finds what is an invitation as a whole"
     );
+
     if let Ok(read) = found {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
@@ -122,6 +124,7 @@ pub fn entry(bytes: &[u8]) {
     {
         assert_eq!(&read.to_bytes(), header);
     }
+
     let (header, rest) = bytes.split_at(bytes.len().min(Header::BYTES));
     let (signature, rest) = rest.split_at(rest.len().min(64));
     let (body, payload) = rest.split_at(rest.len() / 2);
@@ -153,6 +156,7 @@ pub fn body(bytes: &[u8]) {
                 .all(|detail| detail.path().to_string().starts_with("contact/me/"))
         );
     }
+
     if let Some((kind, bytes)) = bytes.split_first()
         && let Ok((read, extras)) = Body::decode_with_extras(u16::from(*kind), bytes)
     {
@@ -269,6 +273,7 @@ pub fn path(bytes: &[u8]) {
     if let Ok(read) = text.parse::<Selector>() {
         assert_eq!(read.to_string().parse::<Selector>().as_ref(), Ok(&read));
     }
+
     let _ = Purpose::parse(&text);
     let _ = LogId::beginning(&text);
     for expected in Type::iter() {

@@ -112,6 +112,7 @@ impl Browser {
         } else {
             habits
         };
+
         // The driver takes a free port for IPv6, and exits if another program has that port for
         // IPv4.
         let started = (0..3).find_map(|_| {
@@ -130,6 +131,7 @@ impl Browser {
         });
         let (driver, port) = started.expect("chromedriver starts");
         let camera = place.join("camera.mjpeg");
+
         let mut options = json!({
             "args": [
                 "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
@@ -145,6 +147,7 @@ impl Browser {
                 "autofill.profile_enabled": false,
             },
         });
+
         // The headless shell has the same engine without the windows around it, and takes far less
         // processor time. It has no settings, so the whole browser is needed to turn scripts off,
         // and to keep a profile.
@@ -155,6 +158,7 @@ impl Browser {
             options["binary"] = json!(shell);
             options["prefs"] = json!({});
         }
+
         let arguments = options["args"].as_array_mut().expect("a list");
         arguments
             .extend(profile.map(|profile| json!(format!("--user-data-dir={}", profile.display()))));
@@ -439,6 +443,7 @@ impl Browser {
         if self.habits.keyboard {
             self.tab_to(selector);
         }
+
         self.run(&format!(
             "const field = document.querySelector({}); field.focus(); field.select()",
             json!(selector)
@@ -547,6 +552,7 @@ impl Browser {
         {
             return;
         }
+
         let width = if name.starts_with("phone-") {
             390
         } else {
@@ -576,6 +582,7 @@ impl Browser {
                 bytes > 100000 && bytes + ' bytes',
               ].filter(Boolean).join()",
         );
+
         if let Some(documents) = pictured_documents() {
             self.illustrate(&documents, name);
         } else if found == "" && self.audits {
@@ -587,9 +594,11 @@ impl Browser {
             );
             found = audited["result"]["value"].clone();
         }
+
         if found != "" {
             self.findings.borrow_mut().push(format!("{name}: {found}"));
         }
+
         if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS")
             && self.audits
         {

@@ -24,6 +24,7 @@ pub fn files(directory: &Path) -> Vec<(PathBuf, Vec<u8>)> {
         let Ok(kind) = fs::symlink_metadata(&path).map(|metadata| metadata.file_type()) else {
             continue;
         };
+
         if kind.is_dir() {
             files.extend(self::files(&path));
         } else if kind.is_file() {
@@ -100,6 +101,7 @@ impl<'a> Search<'a> {
                 .iter()
                 .all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0))
         );
+
         let mut begins = vec![false; 1 << 16];
         let mut candidates = BTreeMap::<_, Vec<_>>::new();
         for (index, needle) in needles.iter().enumerate() {
@@ -109,6 +111,7 @@ impl<'a> Search<'a> {
                 .or_default()
                 .push(index);
         }
+
         Self {
             needles,
             begins,
@@ -123,6 +126,7 @@ impl<'a> Search<'a> {
         let begins = self.begins.as_slice();
         let mut found = Vec::new();
         let mut offset = 0;
+
         // An unoptimised iterator would make several calls for each byte.
         while offset + 1 < bytes.len() {
             // Most of a process's memory, and much of a store's files, is zeros.
@@ -130,6 +134,7 @@ impl<'a> Search<'a> {
                 offset += PAGE;
                 continue;
             }
+
             if begins[(bytes[offset] as usize) << 8 | bytes[offset + 1] as usize] {
                 let candidates = self.candidates[&[bytes[offset], bytes[offset + 1]]].iter();
                 let here =

@@ -145,6 +145,7 @@ impl Member {
                 .into_iter()
                 .flat_map(|address| ["--announce".to_owned(), address]),
         );
+
         Self {
             node,
             shard,

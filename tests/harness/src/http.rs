@@ -236,6 +236,7 @@ impl Http {
             "host: {host}\norigin: http://{host}\ncookie: {cookie}\n{headers}content-type: {kind}"
         );
         let response = client.call(&format!("{method} {path}"), &headers, body)?;
+
         if let Some(cookie) = response
             .head
             .lines()

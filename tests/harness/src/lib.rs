@@ -65,6 +65,7 @@ pub fn binary() -> &'static Path {
         if let Some(named) = std::env::var_os("ALLOD_BIN") {
             return root().join(named);
         }
+
         let test = std::env::current_exe().expect("this test has a path");
         let program = test
             .ancestors()
@@ -73,6 +74,7 @@ pub fn binary() -> &'static Path {
             .join("allod");
         let changed = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
         let built = changed(&program);
+
         // Only `cargo build` writes this list of the program's sources.
         let sources = std::fs::read_to_string(program.with_extension("d")).unwrap_or_default();
         let mut sources = sources

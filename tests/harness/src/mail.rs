@@ -65,6 +65,7 @@ impl MailServer {
             is_installed && is_root,
             "the mail server needs Dovecot, Postfix and root"
         );
+
         let ready: Value =
             serde_json::from_str(&script("up", place.path(), addresses).good().said())
                 .expect("JSON");
@@ -76,6 +77,7 @@ impl MailServer {
                     .expect("a port")
             });
         let ca = place.path().join("ca.pem");
+
         Self {
             imaps,
             imap,
@@ -183,6 +185,7 @@ impl MailServer {
                 chown(made, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
             }
         }
+
         let seconds = std::time::UNIX_EPOCH
             .elapsed()
             .expect("it is after 1970")
@@ -200,6 +203,7 @@ impl MailServer {
                     .and_then(|file| file.set_modified(arrived))
                     .expect("ours");
             }
+
             chown(&draft, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
             fs::rename(draft, folder.join("new").join(name)).expect("ours");
         }
@@ -220,6 +224,7 @@ impl MailServer {
             );
             Some((order, (fs::read(entry.path()).ok()?, flags.to_owned())))
         };
+
         // A file that Dovecot moves meanwhile goes from `new` to `cur`, so it is seen at least
         // once.
         let entries = ["new", "cur"]

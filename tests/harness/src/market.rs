@@ -96,6 +96,7 @@ pub fn wish(number: u32, market: &MarketUrl) -> Vec<u8> {
         market: market.clone(),
         name: secret(number).name(),
     }];
+
     Post::Wish(Wish {
         need,
         inbox: Inbox {
@@ -126,6 +127,7 @@ pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
         key: key.public().to_bytes(),
         signature,
     };
+
     Post::Quote(Quote {
         wish,
         envelope,

@@ -64,6 +64,7 @@ impl Memory {
             if !rest.starts_with("rw") {
                 continue;
             }
+
             let mut bytes = vec![0; usize::try_from(to - from).ok()?];
             // Memory that is reserved but was never touched cannot be read.
             if memory.seek(SeekFrom::Start(from)).is_ok() && memory.read_exact(&mut bytes).is_ok() {
@@ -83,6 +84,7 @@ impl Memory {
             needles.iter().all(|needle| needle.len() >= 8),
             "it is there by chance"
         );
+
         let search = Search::new(needles);
         let mut found = vec![Vec::new(); needles.len()];
         for (line, from, bytes) in &self.0 {

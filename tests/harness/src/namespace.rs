@@ -41,6 +41,7 @@ impl Network {
         if !ip(&format!("link add {bridge} type bridge")) || !ip(&format!("link set {bridge} up")) {
             return false;
         }
+
         (0..hosts).all(|host| {
             let name = format!("an{tag}-{host}");
             let outside = format!("av{tag}-{host}");

@@ -175,6 +175,7 @@ impl Node {
             last = Some(seen);
             pause(began);
         }
+
         panic!(
             "{}: {path} of {peer} did not become {value}; last: {last:?}",
             self.name
@@ -195,6 +196,7 @@ impl Node {
             }
             pause(began);
         }
+
         panic!(
             "{}: {path} of {peer} was not refused with {code}; last: {last:?}",
             self.name
@@ -248,6 +250,7 @@ impl Node {
         for address in &self.listen {
             arguments.extend(["--listen", address]);
         }
+
         arguments.extend(self.run_with.iter().map(String::as_str));
         let plain = self.command(&arguments);
         let mut command = match self.inside.split_first() {

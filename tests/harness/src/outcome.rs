@@ -47,6 +47,7 @@ impl Outcome {
         let mut child = command.spawn().expect("the program starts");
         let mut pipe = child.stdin.take().expect("it is piped");
         let stdin = stdin.to_vec();
+
         // It may end without reading all of it.
         let writer = thread::spawn(move || drop(pipe.write_all(&stdin)));
         let stdout = reader(child.stdout.take().expect("it is piped"));
@@ -94,6 +95,7 @@ impl Outcome {
                 .or_else(|_| serde_json::from_str(said.lines().last().unwrap_or_default()));
             return Ok(parsed.unwrap_or_else(|error| panic!("no JSON ({error}): {self}")));
         }
+
         let last = self.stderr.lines().last().unwrap_or_default();
         let parsed: Value =
             serde_json::from_str(last).unwrap_or_else(|_| panic!("no JSON error: {self}"));

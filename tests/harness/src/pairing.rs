@@ -28,6 +28,7 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
     let accepted = scanner.does(&format!("accept {invitation} --yes"));
     let shown = waiting.next_json();
     assert_eq!(waiting.end().0, 0);
+
     for side in [&accepted, &shown] {
         assert_eq!(side["words"].as_array().map(Vec::len), Some(6), "{side}");
         assert_eq!(side["emoji"].as_array().map(Vec::len), Some(7), "{side}");
@@ -37,6 +38,7 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
         (&accepted["words"], &accepted["emoji"]),
         (&shown["words"], &shown["emoji"])
     );
+
     let peer = |side: &Value| side["peer"].as_str().expect("a name").to_owned();
     for (node, name) in [(inviter, peer(&shown)), (scanner, peer(&accepted))] {
         if std::fs::read_to_string(node.home.join("config.toml"))
@@ -45,6 +47,7 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
             super::Outcome::of(&mut node.command(&["peers", "rename", &name, &name]), b"").good();
         }
     }
+
     Paired {
         scanner: peer(&shown),
         inviter: peer(&accepted),

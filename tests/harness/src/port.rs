@@ -15,6 +15,7 @@ pub fn free_port() -> u16 {
     const FIRST: u16 = 10_000;
     const OF_A_PROCESS: u16 = 100;
     static NEXT: AtomicU16 = AtomicU16::new(0);
+
     // A process owns its hundred for as long as it holds the first, so suites that run side by side
     // share none.
     static OWN: LazyLock<(u16, std::net::TcpListener)> = LazyLock::new(|| {

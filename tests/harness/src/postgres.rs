@@ -97,6 +97,7 @@ impl Postgres {
         if is_root {
             chown(place.path(), Some(NOBODY), Some(NOBODY)).expect("root may give it away");
         }
+
         Self {
             place,
             programs,

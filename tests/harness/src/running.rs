@@ -47,6 +47,7 @@ impl Running {
         let stdin = child.stdin.take();
         let mut stdout = child.stdout.take().expect("it is piped");
         let (send, pieces) = channel();
+
         thread::spawn(move || {
             let mut piece = [0; 4096];
             while let Ok(count) = stdout.read(&mut piece) {
@@ -59,6 +60,7 @@ impl Running {
         let mut pipe = child.stderr.take().expect("it is piped");
         let collected = Arc::clone(&stderr);
         let (all_read, stderr_read) = channel();
+
         thread::spawn(move || {
             let _hangs_up = all_read;
             let mut piece = [0; 4096];
@@ -72,6 +74,7 @@ impl Running {
                     .extend_from_slice(&piece[..count]);
             }
         });
+
         Self {
             line,
             child,
@@ -235,6 +238,7 @@ impl Running {
         while let Ok(piece) = self.pieces.recv_timeout(Duration::from_secs(5)) {
             self.unread.extend(piece);
         }
+
         // It has ended; what it said last may still lie in the pipe.
         let _ = self.stderr_read.recv_timeout(Duration::from_secs(5));
         let rest = String::from_utf8_lossy(&self.unread)

@@ -25,6 +25,7 @@ pub fn words(line: &str) -> Vec<String> {
             }
         }
     }
+
     if begun {
         words.push(word);
     }

@@ -68,6 +68,7 @@ impl World {
             .prefix("allod-world-")
             .tempdir()
             .expect("a temporary directory");
+
         Self {
             place,
             engine,

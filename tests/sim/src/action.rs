@@ -224,6 +224,7 @@ impl Actors<'_> {
         if !self.rng.happens(self.cut_off) {
             return self.command(node, command);
         }
+
         let boundaries = self.rng.below(12);
         self.world.crash_after(node, boundaries);
         let done = self.command(node, command);
@@ -255,6 +256,7 @@ impl Actors<'_> {
             };
             (is_read, patience, self.world.give_any(node, command))
         });
+
         let answers = given.map(|(is_read, patience, ticket)| {
             let answer = match self.world.awaited_within(ticket, patience) {
                 Came::Answer(outcome) => Some(outcome),
@@ -264,6 +266,7 @@ impl Actors<'_> {
                     self.world.name(node)
                 ),
             };
+
             if is_read && let Some(Ok((output, _))) = &answer {
                 let output: &dyn std::any::Any = &**output;
                 self.model.answered(
@@ -275,6 +278,7 @@ impl Actors<'_> {
             }
             answer
         });
+
         let span = Span {
             begun_us,
             done_us: self.world.now_us,
@@ -315,6 +319,7 @@ impl Actors<'_> {
                 chosen.push(one);
             }
         }
+
         chosen
             .into_iter()
             .map(|selector| selector.parse().expect("a selector"))
@@ -350,6 +355,7 @@ impl Actors<'_> {
         let Some(tag) = known.map(|known| known.tag) else {
             return Vec::new();
         };
+
         self.model
             .grants
             .values()
@@ -375,6 +381,7 @@ impl Actors<'_> {
             wall,
             done.acknowledged(),
         );
+
         if let Some(Ok((_, told))) = &done.answer {
             self.check_copies(node, &path, told, Some(&text));
         }
@@ -404,6 +411,7 @@ impl Actors<'_> {
         let Some(vendor) = self.rng.pick(&vendors).copied() else {
             return;
         };
+
         let present = self
             .model
             .present(vendor)
@@ -419,6 +427,7 @@ impl Actors<'_> {
             (1, _) | (_, None) => EVERYBODY.to_owned(),
             (_, Some(peer)) => peer,
         };
+
         self.say(|world| {
             format!(
                 "{} says that {} records are about {whom}",
@@ -430,6 +439,7 @@ impl Actors<'_> {
             .iter()
             .map(|record| (record.clone(), self.world.id_of(vendor, &whom)))
             .collect();
+
         let done = self.command(
             vendor,
             command::Set {
@@ -463,6 +473,7 @@ impl Actors<'_> {
             })
             .collect();
         self.say(|world| format!("{} imports {count} records", world.name(node)));
+
         // Some imports lack consent, so values that others hold stay unchanged.
         let consent = if count.is_multiple_of(3) {
             Consent::Missing
@@ -479,6 +490,7 @@ impl Actors<'_> {
             },
         };
         let done = self.long_job("import cut off", node, command);
+
         let held_back: Vec<FieldPath> = match &done.answer {
             Some(Ok((view, _))) => view
                 .held_back
@@ -491,6 +503,7 @@ impl Actors<'_> {
             consent == Consent::Missing || held_back.is_empty(),
             "a yes is not enough: {held_back:?}"
         );
+
         for (path, text) in wrote
             .into_iter()
             .filter(|(path, _)| !held_back.contains(path))
@@ -517,6 +530,7 @@ impl Actors<'_> {
         let Some(path) = self.rng.pick(&there).cloned() else {
             return;
         };
+
         let whole = self.rng.below(3) == 0;
         self.say(|world| {
             format!(
@@ -529,6 +543,7 @@ impl Actors<'_> {
                 }
             )
         });
+
         let command = if whole {
             Path::Record(path.record.clone())
         } else {
@@ -539,6 +554,7 @@ impl Actors<'_> {
             node,
             command::Remove { path: command },
         );
+
         for other in there
             .iter()
             .filter(|other| **other == path || (whole && other.record == path.record))
@@ -557,6 +573,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         let selectors = self.selectors(columns);
         let selectors = self.there(owner, selectors);
         let mode = match self.rng.below(6) {
@@ -571,6 +588,7 @@ impl Actors<'_> {
         });
         let lease = (mode == Mode::Follow && self.rng.below(2) == 0)
             .then(|| self.pace * Duration::from_secs(self.rng.between(120, 20_000)));
+
         self.say(|world| {
             format!(
                 "{} lends {} to {} as {}",
@@ -580,6 +598,7 @@ impl Actors<'_> {
                 mode.as_str()
             )
         });
+
         let lending = Lending {
             peer: petname,
             selectors,
@@ -619,6 +638,7 @@ impl Actors<'_> {
         let Some(grant) = self.rng.pick(&active) else {
             return;
         };
+
         let id = grant.id;
         self.say(|world| format!("{} takes back {id}", world.name(owner)));
         let done = self.command(owner, command::RevokeGrant { grant: id.long() });
@@ -645,6 +665,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         let columns = self.rng.below(4) == 0;
         let selectors = self.selectors(columns);
         self.say(|world| {
@@ -655,6 +676,7 @@ impl Actors<'_> {
                 world.name(peer)
             )
         });
+
         let done = self.command(
             owner,
             command::RevokePeer {
@@ -669,6 +691,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else {
             return;
         };
+
         let selectors = self.selectors(false);
         self.say(|world| {
             format!(
@@ -678,6 +701,7 @@ impl Actors<'_> {
                 named(&selectors)
             )
         });
+
         let lending = Lending {
             peer: petname,
             selectors,
@@ -686,6 +710,7 @@ impl Actors<'_> {
             mode: Mode::Follow,
             terms: None,
         };
+
         self.command(
             vendor,
             command::Ask {
@@ -706,9 +731,11 @@ impl Actors<'_> {
                 page: all(),
             },
         );
+
         let Some(Ok((asks, _))) = done.answer else {
             return;
         };
+
         let open: Vec<_> = asks
             .items
             .into_iter()
@@ -717,6 +744,7 @@ impl Actors<'_> {
         let Some(ask) = self.rng.pick(&open).cloned() else {
             return;
         };
+
         self.say(|world| format!("{} answers the ask {}", world.name(person), ask.ask));
         if self.rng.below(3) == 0 {
             let reason = (self.rng.below(2) == 0).then(|| "not this year".to_owned());
@@ -729,6 +757,7 @@ impl Actors<'_> {
             );
             return;
         }
+
         let asked: Vec<Selector> = ask
             .selectors
             .into_iter()
@@ -743,6 +772,7 @@ impl Actors<'_> {
                 }
             }
         }
+
         let until = (self.rng.below(3) == 0).then(|| {
             self.world
                 .wall(person)
@@ -763,6 +793,7 @@ impl Actors<'_> {
         if self.model.is_tampered(person) {
             return;
         }
+
         let all = asked.len();
         let lent = if only.is_empty() { asked } else { only };
         let state = if lent.len() < all {
@@ -776,6 +807,7 @@ impl Actors<'_> {
             "{} is answered otherwise",
             ask.ask
         );
+
         let shown = self
             .command(
                 person,
@@ -784,6 +816,7 @@ impl Actors<'_> {
                 },
             )
             .answer;
+
         if let Some(Ok(((shown, _), _))) = shown {
             assert_eq!(
                 (shown.state, shown.grant),
@@ -804,6 +837,7 @@ impl Actors<'_> {
         let Some(facts) = self.model.grants.get(&grant.id).cloned() else {
             return;
         };
+
         let Some(petname) = self
             .world
             .known_as(reader, &facts.tag)
@@ -814,6 +848,7 @@ impl Actors<'_> {
         let Some(lent) = self.rng.pick(&grant.selectors) else {
             return;
         };
+
         let (path, of) = match lent.selector.clone() {
             Selector::Field(path) => (path.to_string(), path),
             Selector::Column { kind, field } => {
@@ -830,6 +865,7 @@ impl Actors<'_> {
                 let Some(record) = self.rng.pick(&listing.items).map(|item| item.id.clone()) else {
                     return;
                 };
+
                 let pseudonym = record.split('/').nth(1).unwrap_or_default().to_owned();
                 invariant::check_commits(self.world, self.model);
                 let Some(known) = self.model.pseudonyms.get(&(reader, pseudonym)) else {
@@ -838,6 +874,7 @@ impl Actors<'_> {
                 (format!("{record}/{field}"), known.field(field))
             }
         };
+
         self.say(|world| {
             format!(
                 "{} reads {of} of {}",
@@ -847,6 +884,7 @@ impl Actors<'_> {
         });
         let get = command::Get::new(vec![path.parse().expect("a path")], Some(petname.clone()));
         let done = self.command(reader, get);
+
         if let Some(Ok((fields, _))) = &done.answer {
             // A chosen offer lends once its terms are accepted, which may have been since the last
             // action.
@@ -871,6 +909,7 @@ impl Actors<'_> {
         {
             return;
         }
+
         let name = self.world.name(reader);
         let text = text_of(&read.value);
         if path.field.is_id() {
@@ -881,6 +920,7 @@ impl Actors<'_> {
             );
             return;
         }
+
         let versions = self.model.history(owner, path);
         let mut known = versions.iter().chain(self.model.lost(owner, path));
         let Some(known) = known.find(|one| one.text == text) else {
@@ -889,6 +929,7 @@ impl Actors<'_> {
                 read.version
             );
         };
+
         let between = |facts: &&GrantFacts| facts.owner == owner && facts.peer == reader;
         let named = |facts: &&GrantFacts| {
             read.grant
@@ -901,6 +942,7 @@ impl Actors<'_> {
                 read.grant
             );
         };
+
         let right_time = [reader, owner]
             .iter()
             .all(|node| self.model.had_the_right_time(*node));
@@ -912,6 +954,7 @@ impl Actors<'_> {
             Mode::Reference => Some(LIVE_READ_US),
             Mode::Give => panic!("{name} reads the gift {path} as a loan"),
         };
+
         let covers = facts
             .selectors
             .iter()
@@ -928,6 +971,7 @@ impl Actors<'_> {
             "I1: {name} reads {path} under {}, from which it was taken back long ago",
             facts.id
         );
+
         let put_back = [reader, owner]
             .iter()
             .any(|node| self.model.restored_us.contains_key(node));
@@ -940,6 +984,7 @@ impl Actors<'_> {
                 "I1: {name} reads {path} after the end of {}",
                 facts.id
             );
+
             if let Some(lease_us) = facts.lease_us
                 && !put_back
             {
@@ -954,6 +999,7 @@ impl Actors<'_> {
                 );
             }
         }
+
         if facts.mode == Mode::Reference && !put_back {
             // A live read returns the value at the time of the answer, which is after the request.
             let replaced = versions
@@ -1010,6 +1056,7 @@ impl Actors<'_> {
         let Some(Ok(((invited, text, _), _))) = done.answer else {
             return;
         };
+
         let done = self.command(
             scanner,
             command::Accept {
@@ -1023,6 +1070,7 @@ impl Actors<'_> {
         if view.stage != PairingStage::Comparing {
             return;
         }
+
         for (node, id, peer) in [(inviter, invited, scanner), (scanner, view.id, inviter)] {
             let mark = self
                 .world
@@ -1033,6 +1081,7 @@ impl Actors<'_> {
             {
                 return;
             }
+
             self.command(
                 node,
                 command::Confirm {

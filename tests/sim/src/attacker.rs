@@ -194,6 +194,7 @@ impl GrantPlace {
             version,
             agreement: &self.agreement,
         };
+
         Some(SealedCell {
             grant: self.grant,
             selector: selector.to_string(),
@@ -219,6 +220,7 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
     sessions::listen(loot, &relationships, &mut entries, &mut spoils);
     entries.open(&rows, &mut spoils);
     let mut places = entries.places.clone();
+
     for grant in rows
         .iter()
         .filter(|row| row.table == Table::Grants)
@@ -244,6 +246,7 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
             }
         }
     }
+
     spoils.sealed.extend(entries.cells(&places));
     spoils
         .sealed
@@ -257,12 +260,14 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
         spoils.key_rows += 1;
         spoils.keys.extend(windows(&row.plain));
     }
+
     if search == Search::Everything {
         spoils
             .keys
             .extend(spoils.plaintexts.iter().flat_map(|plain| windows(plain)));
         spoils.keys.extend(loot.draws.iter());
     }
+
     let keys: Vec<SecretKey> = spoils
         .keys
         .iter()
@@ -320,6 +325,7 @@ fn open_rows(loot: &Loot) -> Vec<OpenRow> {
         let Some(table) = Table::of(key) else {
             continue;
         };
+
         let padding = match table.sealing() {
             Sealing::Padded => Padding::Padme,
             Sealing::Tight => Padding::None,
@@ -331,6 +337,7 @@ fn open_rows(loot: &Loot) -> Vec<OpenRow> {
         let Some(sealed) = stored.get(4..) else {
             continue;
         };
+
         let plain = row_keys(loot, bucket)
             .iter()
             .find_map(|row_key| open(row_key, Domain::Row, key, sealed, padding).ok());
@@ -371,6 +378,7 @@ fn held_cells(
                 .push(place);
         }
     }
+
     let mut found = Vec::new();
     for (key, stored) in &loot.rows {
         if Table::of(key) != Some(Table::Cells) {
@@ -382,6 +390,7 @@ fn held_cells(
         let Some(rest) = key.get(17..35) else {
             continue;
         };
+
         let number = |bytes: &[u8]| {
             bytes
                 .iter()

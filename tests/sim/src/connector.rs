@@ -76,9 +76,11 @@ impl Connector {
                 limit,
             },
         )?;
+
         if page.is_restarted {
             self.copy.clear();
         }
+
         for (person, _) in &page.people {
             let read = ReadPeople {
                 people: vec![*person],
@@ -88,6 +90,7 @@ impl Connector {
             self.copy
                 .insert(*person, output(world, self.node, read)?.remove(0).loans);
         }
+
         self.cursor = Some(page.cursor);
         Some(page.people.len())
     }
@@ -135,6 +138,7 @@ impl Connector {
             if rest.people.iter().any(|(changed, _)| changed == person) {
                 continue;
             }
+
             for loan in loans {
                 let is_open = open.iter().any(|grant| grant.shown.long() == loan.grant);
                 assert!(is_open, "the feed did not tell that {} ended", loan.grant);

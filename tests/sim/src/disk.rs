@@ -260,6 +260,7 @@ mod tests {
             assert!(disk.commit(&one(9, 9)).is_err(), "{how:?}");
             assert_eq!(disk.get(&[9]).unwrap().is_some(), kept, "{how:?}");
         }
+
         for (how, kept) in [
             (Refused::Full, false),
             (Refused::FailedAndLost, false),
@@ -269,6 +270,7 @@ mod tests {
             assert!(disk.replace_vault(vec![7]).is_err(), "{how:?}");
             assert_eq!(disk.vault() == [7], kept, "{how:?}");
         }
+
         disk.commit(&one(8, 8)).unwrap();
         assert_eq!(disk.scan(&[], None, 9).unwrap().len(), 2);
         assert_eq!(disk.scan(&[], Some(&[8]), 9).unwrap().len(), 1);

@@ -113,6 +113,7 @@ impl Evil {
         }
         let session = SessionId(id);
         let petname = called(world, node, victim);
+
         let (initiator, hello) = world.inspect(node, |tx| {
             let relationship = Relationship::named(tx, &petname).expect("they are paired");
             let keys =
@@ -132,6 +133,7 @@ impl Evil {
             .expect("real keys start a handshake");
             let route = keys.their_route;
             let generation = keys.generation;
+
             (
                 initiator,
                 SessionRequest::Hello {
@@ -149,6 +151,7 @@ impl Evil {
         else {
             return None;
         };
+
         let (keys, _) = initiator
             .finish(&noise)
             .expect("the victim holds the other keys");
@@ -377,6 +380,7 @@ impl Evil {
             &key.sign(ENTRY_DOMAIN, &header.to_bytes()),
         ]
         .concat();
+
         Sync {
             have: vec![Acknowledged {
                 log: header.log,
@@ -426,6 +430,7 @@ impl Evil {
         let Some(bytes) = self.sends(world, request) else {
             return Met::Silence;
         };
+
         match SessionAnswer::decode(&bytes) {
             Ok(SessionAnswer::Sealed { sealed }) => {
                 let plain = self
@@ -435,6 +440,7 @@ impl Evil {
                 if let Some(objection) = Objection::from_bytes(&plain) {
                     return Met::Objection(objection);
                 }
+
                 let said = if self.restored {
                     Resumption::decode(&plain).map(|said| said.sync)
                 } else {
@@ -458,6 +464,7 @@ impl Evil {
                 log::drop_payload(tx, relationship.id.scope(own), sequence);
             });
         }
+
         let message = self.message(world, entries);
         self.says(world, &message)
     }

@@ -304,6 +304,7 @@ impl World {
                     if intact(tx.get_raw(&key)).is_none() {
                         continue;
                     }
+
                     let Some((_, body)) =
                         intact(kinds::kept_body(tx, &relationship, own.log, sequence))
                     else {
@@ -312,6 +313,7 @@ impl World {
                     let Some((grant, places)) = carried(body) else {
                         continue;
                     };
+
                     let row = intact(Grant::find(tx, relationship.id, grant));
                     let lends = row.is_some_and(|row| {
                         row.ended.is_none()

@@ -140,6 +140,7 @@ pub fn check_commits(world: &mut World, model: &mut Model) {
     let Some(seen) = world.seen.as_mut().map(std::mem::take) else {
         return;
     };
+
     model.look_at_choices(world);
     for (at_us, node, what) in seen {
         match what {
@@ -202,6 +203,7 @@ fn check_cell(
         facts.peer, node,
         "I3: {name} holds a cell of {grant}, which was given to another"
     );
+
     let newest = model.held_through.entry(grant).or_default();
     *newest = version.max(*newest);
     let said = model.said_through.get(&(grant, place));
@@ -214,20 +216,24 @@ fn check_cell(
         Mode::Reference,
         "I1: {name} keeps a cell of the reference {grant}"
     );
+
     let Some(path) = path_of(world, model, &facts, place, record) else {
         panic!("I3: {name} holds a cell of {grant} for a record that its owner does not have");
     };
+
     model.abouts.check(world, &facts, place, &path, at_us);
     assert!(
         !model.is_suspended(world, &facts, at_us),
         "I1: {name} got a cell of {grant}, which is suspended"
     );
+
     let Some(text) = text else {
         return;
     };
     if path.field.is_id() {
         return;
     }
+
     let history = model.history(facts.owner, &path);
     let lost = model.lost(facts.owner, &path);
     // A cell carries its grant's counter, so the owner's version is recognised by its text.
@@ -243,6 +249,7 @@ fn check_cell(
     if present.is_empty() && lost.is_empty() {
         panic!("I5: {name} holds version {version} of {path}, which its owner never wrote");
     }
+
     let wrong: Vec<String> = present
         .iter()
         .map(|found| wrong_with(&facts, &path, place, at_us, found, history))
@@ -277,6 +284,7 @@ fn wrong_with(
     if let Some(removed) = found.removed_us {
         hold(at_us <= removed + UNDER_WAY_US, "long after it was removed")?;
     }
+
     let taken = facts.taken.get(usize::from(place)).copied().flatten();
     if let Some(taken) = taken {
         hold(
@@ -288,6 +296,7 @@ fn wrong_with(
             "long after it was taken back",
         )?;
     }
+
     if let Some(end) = facts.not_after {
         // A value that existed at lending time may have a later timestamp, from before a clock was
         // set back.
@@ -297,6 +306,7 @@ fn wrong_with(
             "at a version written after the end of the grant",
         )?;
     }
+
     if facts.mode == Mode::Once {
         hold(
             found.begun_us <= facts.given.done_us,
@@ -328,6 +338,7 @@ fn path_of(
             if let Some(known) = model.pseudonyms.get(&(facts.peer, wanted.clone())) {
                 return Some(known.field(field.clone()));
             }
+
             let peer = world.known_as(facts.owner, &facts.tag)?.petname;
             let ids = model.record_ids(facts.owner, kind).into_iter();
             let records: Vec<RecordPath> = ids
@@ -357,9 +368,11 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
     if model.is_tampered(node) {
         return;
     }
+
     let name = world.name(node);
     let without = world.payloads_without_grant(node);
     assert!(without.is_empty(), "I1: {name} would send {without:?}");
+
     let stray = world.stray_marks(node);
     assert!(stray.is_empty(), "{name} has {stray:?}");
     let stored = world.stored_grants(node, Direction::Given);
@@ -371,11 +384,13 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
         let Some(row) = stored.iter().find(|row| row.id == facts.id) else {
             panic!("I5: {name} lost the grant {}", facts.id);
         };
+
         for (place, taken) in facts.taken.iter().enumerate() {
             let place = u16::try_from(place).expect("selectors are few");
             if taken.is_none() {
                 continue;
             }
+
             let gone = row
                 .lent(place)
                 .is_some_and(|lent| lent.taken_back.is_some());
@@ -385,6 +400,7 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
                 facts.id
             );
         }
+
         // A restored node may hold what it had dropped, until it hears of the revocation again.
         let as_it_was =
             |node: &NodeId| !model.is_tampered(*node) && !model.restored_us.contains_key(node);
@@ -401,6 +417,7 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
             }
         }
     }
+
     for (path, present) in model.present(node) {
         let stored = world.stored_value(node, path);
         let expected = present.map(|one| (one.text.clone(), one.version));

@@ -91,6 +91,7 @@ impl Life {
         if weather.replay > 0 {
             world.wiretap = Some(Vec::new());
         }
+
         let most = if seed % 50 == 49 { 10 } else { 3 };
         let persons = rng.between(1, most);
         let vendors = rng.between(1, most);
@@ -109,6 +110,7 @@ impl Life {
             );
             world.node(&format!("person {number}"), NodeKind::Person, reach);
         }
+
         for number in 0..vendors {
             world.node(
                 &format!("vendor {number}"),
@@ -116,6 +118,7 @@ impl Life {
                 reach(Reach::Anyone, number),
             );
         }
+
         Self {
             world,
             model: Model::default(),
@@ -148,11 +151,13 @@ impl Life {
         if temper.is_some() {
             self.choose_markets();
         }
+
         self.meet();
         if let Some(temper) = temper {
             self.part_two();
             self.world.markets.temper = temper;
         }
+
         let actions = 140;
         self.world.network.lines = self.weather.lines;
         for number in 0..actions {
@@ -169,6 +174,7 @@ impl Life {
                 self.check_homes();
             }
         }
+
         self.calm_down();
         self.check_homes();
         self.check_agreement();
@@ -188,6 +194,7 @@ impl Life {
         for (_, happening) in &self.world.happened {
             *events.entry(happening.event).or_default() += 1;
         }
+
         let changed = self
             .ids()
             .into_iter()
@@ -222,6 +229,7 @@ impl Life {
                 .map(|node| node.id)
                 .collect()
         };
+
         for person in of_kind(&self.world, NodeKind::Person) {
             for vendor in of_kind(&self.world, NodeKind::Vendor) {
                 if self.rng.below(3) > 0 {
@@ -245,6 +253,7 @@ impl Life {
                 check_commits(&mut self.world, &mut self.model);
             }
         }
+
         // A crashed node restarts some time later.
         for node in 0..self.world.nodes.len() {
             let id = NodeId(node);
@@ -268,6 +277,7 @@ impl Life {
             let boundaries = self.rng.below(40);
             self.world.crash_after(victim, boundaries);
         }
+
         if self.rng.happens(weather.refused_commit) {
             let how = [
                 Refused::Full,
@@ -282,13 +292,16 @@ impl Life {
             }
             self.world.note_fault("refused commit");
         }
+
         if self.rng.happens(weather.stop) {
             self.world.stop(victim);
         }
+
         self.fill_and_empty_disks(weather.short_of_room);
         if temper_of(self.world.seed).is_some() {
             self.trouble_markets(victim);
         }
+
         if self.rng.happens(weather.cut) {
             let other = self.anyone();
             if other != victim {
@@ -297,9 +310,11 @@ impl Life {
         } else if !self.world.network.is_whole() && self.rng.below(4) == 0 {
             self.world.heal();
         }
+
         if self.rng.happens(weather.moves) && self.world.nodes[victim.0].reach == Reach::Anyone {
             self.world.move_away(victim);
         }
+
         if self.rng.happens(weather.clock) {
             // The jump is hours in a one-day run, and days in a run of weeks.
             let most = i64::from(self.pace) * 10_800_000;
@@ -310,6 +325,7 @@ impl Life {
             self.world.note_fault("clock jump");
             self.world.set_clock_ahead(victim, jump);
         }
+
         for id in self.ids() {
             if self.world.nodes[id.0].clock_ahead_ms != 0 && self.rng.below(6) == 0 {
                 self.world.set_clock_ahead(id, 0);
@@ -324,6 +340,7 @@ impl Life {
         if self.rng.happens(weather.evil) {
             self.turn_evil(victim);
         }
+
         if weather.backup > 0 {
             if self.rng.happens(weather.backup) {
                 self.back_up_or_restore(victim);
@@ -372,6 +389,7 @@ impl Life {
                 return;
             }
         };
+
         // A person who is interrupted or unsure restores again, although peers may have heard of
         // the first restore.
         let times = if self.rng.below(4) == 0 { 2 } else { 1 };
@@ -381,6 +399,7 @@ impl Life {
                 // Peers refuse a node that is restored more often.
                 return;
             }
+
             *restores += 1;
             self.world.crash(victim);
             check_commits(&mut self.world, &mut self.model);
@@ -398,6 +417,7 @@ impl Life {
         if !self.world.runs(node) {
             return;
         }
+
         check_commits(&mut self.world, &mut self.model);
         // From then on a company resumes most customers by itself.
         self.world.command(
@@ -419,6 +439,7 @@ impl Life {
                     },
                 );
             }
+
             // One command resumes our own grants, and another ends the peer's pause.
             for is_due in [known.state == PeerState::Restored, known.paused] {
                 if is_due && self.world.runs(node) {
@@ -444,12 +465,14 @@ impl Life {
         let Some(frame) = self.rng.pick(frames).cloned() else {
             return;
         };
+
         let mut bytes = frame.bytes;
         if self.rng.below(2) == 0 && !bytes.is_empty() {
             let place =
                 usize::try_from(self.rng.below(bytes.len() as u64)).expect("within a frame");
             bytes[place] ^= 1 << self.rng.below(8);
         }
+
         self.world.note_fault("replayed frame");
         let links = self
             .world
@@ -469,6 +492,7 @@ impl Life {
         if victim == villain || self.model.is_tampered(victim) {
             return;
         }
+
         check_commits(&mut self.world, &mut self.model);
         let kind = Mischief::draw(&mut self.rng);
         if kind.is_done(&mut self.world, &mut self.rng, villain, victim) {
@@ -513,6 +537,7 @@ impl Life {
         for id in self.ids() {
             self.world.room(id, false);
         }
+
         self.world.network.lines = Lines::CALM;
         self.world.heal();
         self.calm_markets();
@@ -523,6 +548,7 @@ impl Life {
             self.world.nodes[id.0].disk.forgive();
             self.world.recover(id);
         }
+
         self.have_vendors_meet();
         // Heads signed in the future are accepted only when their time has come.
         self.world
@@ -536,6 +562,7 @@ impl Life {
         if temper_of(self.world.seed).is_some() {
             self.wait_for_posts();
         }
+
         // A grant may end after its holder's system has followed, which then has to follow again.
         for _ in 0..16 {
             self.let_systems_follow();
@@ -543,6 +570,7 @@ impl Life {
             while self.model.is_an_end_near(self.world.now_us) {
                 self.world.run_for(Duration::from_secs(60));
             }
+
             if self
                 .model
                 .connectors
@@ -552,6 +580,7 @@ impl Life {
                 break;
             }
         }
+
         let span = Span {
             begun_us: self.world.now_us,
             done_us: self.world.now_us,
@@ -612,6 +641,7 @@ impl Life {
                 "the logs of {} do not verify: {bad:?}",
                 self.world.name(*id)
             );
+
             check_listings(&self.world, &self.model, *id);
             for known in self.world.known_peers(*id) {
                 let other = self
@@ -621,6 +651,7 @@ impl Life {
                 if self.model.is_tampered(other) {
                     continue;
                 }
+
                 let name = self.world.name(*id);
                 let peer = self.world.name(other);
                 assert_ne!(
@@ -628,6 +659,7 @@ impl Life {
                     PeerState::Frozen,
                     "{name} froze {peer}, and both are honest"
                 );
+
                 let there = self
                     .world
                     .known_as(other, &known.tag)
@@ -643,6 +675,7 @@ impl Life {
                 }
             }
         }
+
         let grants: Vec<_> = self.model.grants.values().cloned().collect();
         for facts in grants {
             if !honest.contains(&facts.owner) || !honest.contains(&facts.peer) {
@@ -690,6 +723,7 @@ impl Life {
                     .known_as(away, tag)
                     .filter(|known| known.state != PeerState::Pending);
                 let Some(there) = there else { continue };
+
                 let ended = there.state == PeerState::Closed;
                 let calls = self.world.nodes[away.0].kind == NodeKind::Person
                     && self.finds(away, back, tag);
@@ -729,6 +763,7 @@ impl Life {
         let [Some(at_owner), Some(at_peer)] = known else {
             return;
         };
+
         let both = ((facts.owner, facts.peer), &facts.tag);
         let pending = [&at_owner, &at_peer]
             .iter()
@@ -736,6 +771,7 @@ impl Life {
         if pending || !self.find_each_other(both) || self.wait_for_each_other(both) {
             return;
         }
+
         let closed = at_owner.state != PeerState::Paired;
         let given = given.iter().find(|row| row.id == facts.id);
         for (place, selector) in facts.selectors.iter().enumerate() {
@@ -755,6 +791,7 @@ impl Life {
                 );
                 continue;
             };
+
             if self.model.gone_for_good.contains(&(facts.id, place)) {
                 let gone = given.selectors[usize::from(place)].taken_back.is_some()
                     || given.ended.is_some();
@@ -763,6 +800,7 @@ impl Life {
                     "I2: {owner} was put back, and lends {selector} again, which {peer} had said is gone"
                 );
             }
+
             let over =
                 given.ended.is_some() || given.selectors[usize::from(place)].taken_back.is_some();
             if over {
@@ -782,6 +820,7 @@ impl Life {
                 self.check_given(facts, selector);
             }
         }
+
         if let Some(given) =
             given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. })))
         {
@@ -803,6 +842,7 @@ impl Life {
             let stored = self.world.stored_value(owner, path);
             if is_theirs { stored } else { None }
         };
+
         match selector {
             Selector::Field(path) => {
                 let own = value(path).map(|(text, _)| text);
@@ -811,6 +851,7 @@ impl Life {
                     usize::from(own.is_some()),
                     "{reader} does not have {path} of {name} as it is"
                 );
+
                 // A value that was lent once stays readable after its owner removes it.
                 if own.is_some() {
                     let read = self.world.peek_named(peer, petname, &path.to_string());
@@ -852,6 +893,7 @@ impl Life {
             steps <= QUIET_STEPS_MAX * nodes,
             "{steps} steps in ten minutes in which nothing happened"
         );
+
         // An expiring grant can start a job at any moment, but each job ends soon.
         let rests = (0..5).any(|_| {
             self.world.run_for(Duration::from_secs(10));

@@ -38,6 +38,7 @@ pub fn check_listings(world: &World, model: &Model, node: NodeId) {
             exported(tx, None) == present,
             "I5: {name} exports other records than it has"
         );
+
         for kind in kinds {
             let of_kind = present.iter().filter(|(path, _)| path.record.kind == *kind);
             let of_kind: Values = of_kind
@@ -48,6 +49,7 @@ pub fn check_listings(world: &World, model: &Model, node: NodeId) {
                 "I5: {name} exports other records of {kind} than it has"
             );
         }
+
         for path in present.keys() {
             let kept = model
                 .history(node, path)
@@ -83,6 +85,7 @@ fn exported(tx: &Tx<'_>, kind: Option<&Kind>) -> Values {
                 .map(|(field, view)| (record.field(field), (text_of(&view.value), view.version)));
             found.extend(values);
         }
+
         match listing.next {
             None => return found,
             next => page.after = next,
@@ -125,6 +128,7 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
         }) else {
             continue;
         };
+
         for lent in &grant.selectors {
             let theirs = |path: &&FieldPath| world.may_have(node, &tag, &lent.selector, path);
             let path = match &lent.selector {
@@ -135,6 +139,7 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
                     .find(theirs),
             };
             let Some(path) = path else { continue };
+
             let told = world.inspect(node, |tx| {
                 view::access(tx, path).expect("a home that nobody touched reads")
             });
@@ -145,6 +150,7 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
                 "{name} is not told that {path} is lent under {}",
                 grant.id
             );
+
             let is_last =
                 |view: &GrantView| told.iter().filter(|other| other.peer == view.peer).count() == 1;
             assert!(
@@ -174,6 +180,7 @@ fn check_in_common(tx: &Tx<'_>, name: &str) {
             .key_sets
             .iter()
             .map(|set| set.my_route.as_bytes().to_vec());
+
         for bytes in keys.into_iter().chain(ids).chain(routes) {
             assert!(
                 seen.insert(bytes),

@@ -85,6 +85,7 @@ fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
             wanted.insert(Key::follower(tag, grant.id));
         }
     }
+
     let there = keys(tx, Table::Followers);
     let stray = wanted.symmetric_difference(&there);
     stray
@@ -124,6 +125,7 @@ fn due(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     if !keys(tx, Table::Jobs).is_empty() {
         return Vec::new();
     }
+
     let over: BTreeSet<GrantId> = grants
         .iter()
         .filter(|grant| grant.ended.is_some())
@@ -150,6 +152,7 @@ fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .collect();
     let there = keys(tx, Table::LentOnce);
     let stray = wanted.symmetric_difference(&there);
+
     stray
         .map(|key| {
             format!(
@@ -192,6 +195,7 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
     if noted == waited_for && noted.iter().all(|sequence| *sequence > own.acknowledged) {
         return None;
     }
+
     let peer = &relationship.petname;
     Some(format!(
         "{noted:?} on their way to {peer}, which has {}, and waits for {waited_for:?}",
@@ -209,6 +213,7 @@ fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
     if began_anew || !can_be_called || intact(tx.has(&Key::waiting(relationship.id))) {
         return None;
     }
+
     let own = intact(log::own(tx, relationship));
     let takes_back =
         |sequence: &u64| match intact(kinds::kept_body(tx, relationship, own.log, *sequence)) {

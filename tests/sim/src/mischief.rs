@@ -116,6 +116,7 @@ impl Mischief {
         if !are_paired(world, evil, victim) {
             return false;
         }
+
         world.note_fault("node that turns evil");
         let words = format!(
             "* {} turns evil against {}: {}",
@@ -127,6 +128,7 @@ impl Mischief {
         let Some(mut peer) = Evil::greets(world, evil, victim) else {
             return true;
         };
+
         match self {
             Self::Replay => replay(world, &mut peer),
             Self::Fork => fork(world, &mut peer, rng),
@@ -141,6 +143,7 @@ impl Mischief {
             Self::OldHome => beyond::old_home(world, &mut peer),
             Self::JunkPairings => beyond::junk_pairings(world, &peer, rng),
         }
+
         world.note_fault(self.name());
         true
     }
@@ -175,6 +178,7 @@ fn handed_over(world: &World, peer: &Evil, met: &Met) -> Vec<GrantId> {
     let Met::Answer(answer) = met else {
         return Vec::new();
     };
+
     let carrying = answer
         .entries
         .iter()
@@ -238,6 +242,7 @@ fn fork(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     world.nodes[peer.node.0].disk = before;
     let heard = peer.tells(world, &other, None);
     let same_run = world.runs(peer.victim) && world.nodes[peer.victim.0].boot == boot;
+
     // A victim that received both histories freezes. One that was down for either did not receive
     // both.
     if same_run && arrived.0 > peer.written(world) && heard != Met::Unknown {
@@ -259,6 +264,7 @@ fn roll_back(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
         let one = ask(rng);
         peer.tells(world, &one, None);
     }
+
     let told = world.height_of(peer.victim, peer.node);
     world.nodes[peer.node.0].disk = before;
     let message = peer.message(world, Vec::new());
@@ -283,6 +289,7 @@ fn mix_and_match(world: &mut World, peer: &mut Evil) {
             from: now,
             to: now,
         };
+
         for body in [
             Body::Purged(Purged::Selectors {
                 grant,
@@ -305,6 +312,7 @@ fn mix_and_match(world: &mut World, peer: &mut Evil) {
                 .into_iter()
                 .find(|row| row.id == grant);
             let met = peer.tells(world, &body, None);
+
             // What waited for it under its own grants may come now.
             let mut foreign = handed_over(world, peer, &met);
             foreign.retain(|under| rows.iter().any(|row| row.id == *under));
@@ -313,6 +321,7 @@ fn mix_and_match(world: &mut World, peer: &mut Evil) {
                 "I3: {} was handed something under {foreign:?}",
                 world.name(peer.node)
             );
+
             let after = world
                 .stored_grants(peer.victim, Direction::Given)
                 .into_iter()
@@ -377,6 +386,7 @@ fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
         },
     };
     let mut message = peer.message(world, Vec::new());
+
     message.heads = vec![peer.signs(
         world,
         Head {
@@ -387,6 +397,7 @@ fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     if rng.below(3) == 0 {
         message.have[0].sequence += rng.between(1, 1_000_000);
     }
+
     peer.says(world, &message);
     let now = world.height_of(peer.victim, peer.node);
     assert!(
@@ -408,6 +419,7 @@ fn flood(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
         };
         peer.writes(world, &one, None);
     }
+
     let entries = peer.entries(world, first..=peer.written(world));
     let message = peer.message(world, entries);
     peer.says(world, &message);
@@ -417,6 +429,7 @@ fn flood(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
             .collect();
         world.inject(peer.victim, Channel::Session, junk);
     }
+
     world.run_for(Duration::from_secs(1));
     if world.runs(peer.victim) {
         let open = world.open_asks(peer.victim, peer.node);

@@ -221,6 +221,7 @@ impl Model {
         if self.is_tampered(node) {
             return;
         }
+
         let now = Span {
             begun_us: world.now_us,
             done_us: world.now_us,
@@ -233,6 +234,7 @@ impl Model {
                 .get(grant)
                 .is_none_or(|facts| facts.owner != node)
         });
+
         for ((_, path), field) in self
             .fields
             .iter_mut()
@@ -248,6 +250,7 @@ impl Model {
             lost.extend(field.versions.iter().filter(|one| !same(one)).cloned());
             *field = Field { lost, ..old };
         }
+
         self.gone_for_good.retain(|(grant, _)| {
             self.grants
                 .get(grant)
@@ -277,6 +280,7 @@ impl Model {
                     self.gone_for_good
                         .insert((facts.id, u16::try_from(place).expect("selectors are few")));
                 }
+
                 *taken = if old.is_some() {
                     was
                 } else {
@@ -307,6 +311,7 @@ impl Model {
         if path.field.is_id() {
             return text == path.record.id.as_str();
         }
+
         let field = self.fields.get(&(owner, path.clone()));
         field.is_some_and(|field| {
             field
@@ -400,6 +405,7 @@ impl Model {
         if self.is_tampered(owner) {
             return;
         }
+
         let stored = world.stored_value(owner, path);
         let field = self.fields.entry((owner, path.clone())).or_default();
         let last = field.versions.last().map_or(0, |last| last.version);
@@ -443,11 +449,13 @@ impl Model {
         if self.is_tampered(owner) {
             return;
         }
+
         let gone = world.stored_value(owner, path).is_none();
         assert!(
             gone || acknowledged == Acknowledged::Perhaps,
             "I5: {path} was removed and is there"
         );
+
         // A record that is made again is about nobody.
         let now = Span {
             begun_us: world.now_us,
@@ -479,6 +487,7 @@ impl Model {
                         .any(|(known, lent)| known.is_none() && lent.taken_back.is_some())
                 })
             };
+
             if world
                 .stored_grants(person, Direction::Given)
                 .iter()
@@ -509,6 +518,7 @@ impl Model {
                 .get(&row.relationship)
                 .and_then(|(name, tag)| Some((world.named(name)?, *tag)));
             let Some((peer, tag)) = peer else { continue };
+
             let facts = self.grants.entry(row.id).or_insert_with(|| GrantFacts {
                 id: row.id,
                 owner,
@@ -526,6 +536,7 @@ impl Model {
                 taken: vec![None; row.selectors.len()],
                 lost: false,
             });
+
             for (taken, lent) in facts.taken.iter_mut().zip(&row.selectors) {
                 if taken.is_none() && lent.taken_back.is_some() {
                     *taken = Some(span);

@@ -230,6 +230,7 @@ impl SimNode {
             let vault = self.vault();
             *self.opened.borrow_mut() = Some((file.to_vec(), vault));
         }
+
         let opened = self.opened.borrow();
         let (_, vault) = opened.as_ref().expect("it was opened just now");
         look(vault)

@@ -146,6 +146,7 @@ impl World {
         let shown = self.pairing(inviter, invited, PairingStage::Open);
         assert_eq!(shown.stage, PairingStage::Comparing, "{:?}", shown.ended);
         assert_eq!(shown.words, scanned.words);
+
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
             self.done(
                 node,
@@ -155,6 +156,7 @@ impl World {
                 },
             );
         }
+
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
             let view = self.pairing(node, id, PairingStage::Waiting);
             assert_eq!(

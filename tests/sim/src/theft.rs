@@ -245,6 +245,7 @@ impl Theft {
         let Some(grant) = self.rng.pick(&given).copied() else {
             return;
         };
+
         self.end_loans(
             device,
             vec![grant],

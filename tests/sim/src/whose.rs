@@ -62,6 +62,7 @@ impl Abouts {
             .entry((node, record.clone()))
             .or_insert_with(|| vec![first]);
         let last = spells.last_mut().expect("there is a first one");
+
         if last.whom != whom {
             last.until_us = span.done_us;
             spells.push(Spell {
@@ -104,6 +105,7 @@ impl Abouts {
         if world.nodes[facts.owner.0].kind != NodeKind::Vendor {
             return;
         }
+
         let selector = &facts.selectors[usize::from(place)];
         let may_have = match self.0.get(&(facts.owner, path.record.clone())) {
             None => Whom::Nobody.goes_to(&facts.tag, selector),

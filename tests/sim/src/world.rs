@@ -280,6 +280,7 @@ impl World {
         if self.runs(id) {
             return;
         }
+
         for other in self
             .network
             .apart
@@ -289,6 +290,7 @@ impl World {
         {
             self.stop(other);
         }
+
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
         node.boot += 1;
@@ -298,6 +300,7 @@ impl World {
         let settings = node.settings();
         let now = node.now(now_us);
         let opened = Engine::open(&node.disk, vault, settings, now, &mut node.rng);
+
         let (engine, step) = match opened {
             Ok(opened) => opened,
             Err(fault) => {
@@ -311,6 +314,7 @@ impl World {
         if self.finish(id, batch).is_err() {
             return;
         }
+
         // As at the daemon's start, the network has reported no address yet.
         let mut batch = Together::default();
         let told = self.handle(
@@ -323,6 +327,7 @@ impl World {
         if told.is_err() || self.finish(id, batch).is_err() {
             return;
         }
+
         self.listens(id);
         if self.is_short_of_room(id) {
             self.receive(id, Event::Room { is_short: true });
@@ -379,6 +384,7 @@ impl World {
                 .run(&mut tx)
                 .expect("it waits for review");
         }
+
         let (writes, _) = tx.finish();
         node.disk.commit(&writes).expect("the disk is whole");
     }
@@ -399,6 +405,7 @@ impl World {
         let now = node.now(now_us);
         let kind = node.settings().kind;
         let mut after = None;
+
         loop {
             let (writes, next) =
                 restore::begin(&node.disk, &vault, kind, now, &mut node.rng, after)
@@ -444,6 +451,7 @@ impl World {
         if !self.runs(id) {
             return;
         }
+
         self.trace
             .say(self.now_us, || format!("{} crashes", self.nodes[id.0].name));
         self.note_fault("crash");
@@ -520,6 +528,7 @@ impl World {
         node.inbox.clear();
         node.topics.clear();
         node.crashes_after = None;
+
         for place in [node.run_at.take(), node.tick_at.take()]
             .into_iter()
             .flatten()
@@ -535,6 +544,7 @@ impl World {
         let Some(((at, _), coming)) = self.queue.pop_first() else {
             return false;
         };
+
         self.now_us = self.now_us.max(at);
         self.steps += 1;
         match coming {
@@ -580,6 +590,7 @@ impl World {
                             outbound_id,
                         },
                     );
+
                     self.receive(
                         to.node,
                         Event::Request {
@@ -695,6 +706,7 @@ impl World {
             self.asked.insert(ticket.0, process);
             self.receive(id, Event::Command { ticket, command });
         }
+
         Given {
             ticket,
             read: |answer| answer,

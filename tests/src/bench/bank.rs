@@ -117,6 +117,7 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
     });
     let mut most = 0;
     let mut has_seen_reader = false;
+
     while !import.is_finished() {
         let readers: u64 = children(daemon).map(rss_bytes).sum();
         has_seen_reader |= readers > 0;
@@ -164,6 +165,7 @@ fn sqlite_seconds(statement: &str, file: &Path) -> rusqlite::Result<f64> {
             insert.execute((format!("transaction/{}-{number}/{title}", &row[..10]), cell))?;
         }
     }
+
     db.execute_batch("COMMIT")?;
     Ok(began.elapsed().as_secs_f64())
 }

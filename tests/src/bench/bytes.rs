@@ -33,6 +33,7 @@ pub fn run() {
             wire.size_bytes, wire.messages
         ),
     );
+
     for engine in ENGINES {
         let each = of_one_field(engine);
         let reached = verdict(&[(each, 410.0)]);

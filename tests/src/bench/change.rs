@@ -50,6 +50,7 @@ pub fn lent() -> Pair {
         },
     )
     .expect("it is set");
+
     pair.command(
         Who::Person,
         grant(&petname(0), vec![selector], Mode::Follow),
@@ -95,6 +96,7 @@ fn measure(prepared: &Pair, engine: EngineName) {
         );
         series.push(floor, figure, 1);
     }
+
     let mut vendor = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
     let fields = vendor.ask(command::Get::new(paths, Some(prepared::owner())));
@@ -103,6 +105,7 @@ fn measure(prepared: &Pair, engine: EngineName) {
         Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)),
         "the newest arrived"
     );
+
     let reached = verdict(&[(series.ratio().median, 1.5)]);
     print(
         "W2 set until the vendor has it",

@@ -55,6 +55,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
     };
     let mut floors = [open_store("floor-person"), open_store("floor-vendor")];
     let mut series = Series::default();
+
     for number in 0..ITERATIONS {
         let floor = floor(&mut floors, number);
         far.forget();
@@ -65,6 +66,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
             Mode::Follow,
         ))
         .expect("it is lent");
+
         // The answer may come before the last entry arrives, so the vendor's commits decide.
         let mut held = 0;
         let mut figure = Duration::ZERO;
@@ -79,6 +81,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
         }
         series.push(floor, figure, 1);
     }
+
     let mut vendor = far.stop(&mut near);
     check(&mut vendor);
     let reached = verdict(&[(series.figure().median, 0.5)]);
@@ -104,6 +107,7 @@ fn check(vendor: &mut Node) {
     };
     let listed = vendor.ask(command);
     assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
+
     let path: Path = format!("{}/amount", listed.items[0].id)
         .parse()
         .expect("what is listed is a path");
@@ -122,6 +126,7 @@ fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {
     for cell in &sealed {
         open(&key, Domain::Cell, &aad, cell, Padding::None).expect("it opens");
     }
+
     for (chunk, cells) in sealed.chunks(CHUNK).enumerate() {
         for store in stores.iter_mut() {
             let mut batch = Batch::new();

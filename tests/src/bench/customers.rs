@@ -66,6 +66,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
             _ => return Err(USAGE.to_owned()),
         }
     }
+
     let daemon =
         daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
     super::machine::print();
@@ -74,6 +75,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
     if !is_kept {
         grow(&mut shop, customers)?;
     }
+
     screens(&mut shop, NAME)?;
     let peak = shop.peak_mib();
     line(
@@ -84,6 +86,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
             verdict(&[(peak, GOAL_MIB)])
         ),
     );
+
     // This comes last, since nobody drives the customers meanwhile.
     super::mirror::measure(&home, "");
     shop.node
@@ -102,6 +105,7 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
             format_args!("{}", Seconds(*floor)),
         );
     }
+
     fill(shop, customers - ACTING)?;
     // Those who acted in the first measurement lend nothing any more.
     let lending = FEW + ACTING..shop.count();
@@ -109,6 +113,7 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
         shop.change(first..lending.end.min(first + AT_ONCE))?;
         shop.check_city(first)?;
     }
+
     for ((name, figure), (_, floor)) in costs(shop, 0..ACTING)?.into_iter().zip(floors) {
         let ratio = figure / floor;
         let met = verdict(&[(figure / floor, GOAL_RATIO)]);
@@ -119,6 +124,7 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
             format_args!("{}  ratio {ratio:.2}  goal 1.5: {met}", Seconds(figure)),
         );
     }
+
     let idle = spent(shop, 0..1, |shop, _| {
         shop.crowd.run_for(Duration::from_secs(5) - AFTERMATH);
         Ok(())
@@ -138,6 +144,7 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
             "the shop counts other customers or loans than there are: {status}"
         ));
     }
+
     let stored = status["store"]["bytes"].as_u64().unwrap_or_default() >> 20;
     let all = format!(
         "{paired} paired, {online} connected, {in_vain} calls tried again, {stored} MiB stored, {took}"
@@ -167,6 +174,7 @@ fn costs(shop: &mut Shop, visitors: Range<usize>) -> Result<[(&'static str, f64)
             .cut(customer)
             .and_then(|()| change(shop, customer))
     };
+
     // The sessions that are too many by now are not part of the first action.
     shop.crowd.run_for(Duration::from_secs(3));
     Ok([
@@ -206,6 +214,7 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
     let one = format!("/customers/{}", customer["id"].as_str().unwrap_or_default());
     let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
     let by_value = "/customers?purpose=delivery&q=77";
+
     let of_all = [
         "/v1/status",
         "/",
@@ -214,6 +223,7 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
         "/customers?skip=5000",
         "/customers?q=bernard-7",
     ];
+
     let others = [
         "/messages",
         "/audit",
@@ -224,6 +234,7 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
         "/code",
         "/settings",
     ];
+
     for path in of_all
         .into_iter()
         .chain(["/customers?purpose=delivery", by_value, &one])
@@ -243,6 +254,7 @@ pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
             };
             Ok::<_, String>((status, began.elapsed().as_secs_f64()))
         };
+
         match load()? {
             (200, first) => {
                 let times = (0..LOADS)

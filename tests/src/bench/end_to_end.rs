@@ -129,6 +129,7 @@ fn read(engine: &str, vendor: &Node, owner: &str) {
             "a value is answered: {answer}"
         );
     }
+
     let reached = verdict(&[(series.ratio().median, 4.0)]);
     print(
         "W1 read over an open control socket",
@@ -154,6 +155,7 @@ fn change(engine: &str, person: &Node) {
         took
     });
     let spread = Spread::of(times.collect::<Vec<_>>());
+
     print_alone(
         "W2 set, answered when the vendor has it",
         engine,
@@ -174,6 +176,7 @@ fn revoke(engine: &str, person: &Node, peer: &str, heading: &str) {
             .expect("it is taken back");
         times.push(start.elapsed().as_secs_f64());
     }
+
     print_alone(
         &format!("W3 revoke, answered, {heading}"),
         engine,
@@ -193,6 +196,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
         api.post("/v1/set", &json!({ "items": items }))
             .expect("fields are set");
     }
+
     let times: Vec<f64> = (0..COLUMNS)
         .map(|_| {
             let start = Instant::now();
@@ -202,6 +206,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
         .collect();
     let spread = Spread::of(times);
     let reached = verdict(&[(spread.median, 0.5)]);
+
     print_alone(
         "W8 lend 10,000 rows, seen to be there",
         engine,
@@ -226,12 +231,14 @@ fn rest(engine: &str, binary: &Path) {
             .post("/v1/set", &json!({ "items": items }))
             .expect("fields are set");
     }
+
     for name in (0..PEERS).map(|number| format!("shop{number}")) {
         let mut vendor = Node::made(binary, &dir.at(&name), &name, engine);
         vendor.must_start();
         pairing::pair(&vendor, &person).expect("they pair");
         vendor.stop().expect("it stops in order");
     }
+
     person.stop().expect("it stops in order");
     person.must_start();
     std::thread::sleep(Duration::from_secs(3));
@@ -299,6 +306,7 @@ impl Echo {
                 }
             }
         });
+
         Echo {
             stream: near,
             answer_bytes,

@@ -61,6 +61,7 @@ impl Task for Report {
             from: at,
             to: at,
         };
+
         let note = |number| UseNote {
             reason: format!("order {number}"),
             kept: false,
@@ -162,6 +163,7 @@ pub fn run_with(uses: usize) {
                 });
                 series.push(few, many, 1);
             }
+
             let heading = format!(
                 "FLOOD {screen}{}",
                 if is_changed { " after a change" } else { "" }

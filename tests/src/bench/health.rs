@@ -94,6 +94,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
     write_export(&xml, megabytes * 1_000_000)
         .and_then(|()| pack(&xml, &zip))
         .expect("the disk takes it");
+
     for (sort, file) in [("XML", &xml), ("ZIP", &zip)] {
         for engine in ENGINES.map(|engine| engine.as_str()) {
             let mut node = Node::made(
@@ -112,6 +113,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
             let goals = [(ratio, 3.0), (memory as f64, 150.0), (disk as f64, 150.0)];
             let [quick, small, tight] = goals.map(|goal| verdict(&[goal]));
             let heading = format!("{NAME} {megabytes} MB, {sort}");
+
             line(
                 &heading,
                 engine,
@@ -157,6 +159,7 @@ fn write_export(path: &Path, size_bytes: u64) -> io::Result<()> {
                 at % 60
             )
         };
+
         for (list, source, count, seconds, unit, lowest) in DAY {
             for number in 0..count {
                 mixed = mixed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
@@ -176,10 +179,12 @@ fn write_export(path: &Path, size_bytes: u64) -> io::Result<()> {
                 )?;
             }
         }
+
         if file.stream_position()? >= size_bytes {
             break;
         }
     }
+
     writeln!(file, "</HealthData>")?;
     // Otherwise the import's commits would wait for this file.
     file.into_inner()?.sync_all()
@@ -225,6 +230,7 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
         .spawn()
         .expect("it runs");
     let command = import.id();
+
     let import = thread::spawn(move || {
         assert!(
             import.wait().expect("it runs").success(),
@@ -241,6 +247,7 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
         thread::sleep(LOOK_EVERY);
     }
     assert!(most > 0, "the memory is counted");
+
     let answer: serde_json::Value =
         serde_json::from_slice(&fs::read(answer).expect("it is there")).expect("it is JSON");
     assert_eq!(

@@ -41,6 +41,7 @@ fn measure(engine: EngineName) {
     let mut floors = Duration::ZERO;
     let mut figures = Duration::ZERO;
     let mut sealing = Duration::ZERO;
+
     for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {
         let fields: usize = page.iter().map(|item| item.fields.len()).sum();
         let (_, event) = node.event_of(prepared::import(page));
@@ -51,6 +52,7 @@ fn measure(engine: EngineName) {
         let figure = start.elapsed();
         let is_taken = |effect: &Effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. });
         assert!(effects.iter().any(is_taken), "{effects:?}");
+
         let start = Instant::now();
         raw.commit(&writes).expect("the disk takes it");
         let floor = start.elapsed();
@@ -58,6 +60,7 @@ fn measure(engine: EngineName) {
         floors += floor;
         figures += figure;
     }
+
     let whole = figures.as_secs_f64() / floors.as_secs_f64();
     let reached = verdict(&[(whole, 1.5)]);
     print(

@@ -90,6 +90,7 @@ fn parts() -> String {
     let small = sealed(256);
     let large = sealed(4_096);
     let seal_small = micros(|| drop(black_box(sealed(256))));
+
     let opened = |bytes: &[u8]| {
         drop(black_box(open(
             &key,

@@ -36,6 +36,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
                 .collect::<Vec<_>>(),
         );
     }
+
     let heading = format!("MAIL first reading of {count}");
     for (engine, name) in [(Engine::Sled, "sled"), (Engine::Redb, "redb")] {
         let world = World::new(engine);
@@ -59,6 +60,7 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
             (&new["mails"], &new["documents"]),
             (&count.into(), &count.div_ceil(100).into())
         );
+
         let ratio = figure / floor;
         let status = fs::read_to_string(format!("/proc/{}/status", ana.process()));
         let peak = |status: String| {
@@ -96,6 +98,7 @@ fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
     );
     fs::write(&settings, text).expect("the disk takes it");
     let began = Instant::now();
+
     let copied = Command::new("mbsync")
         .arg("-qc")
         .arg(&settings)
@@ -141,6 +144,7 @@ fn mail(number: usize) -> Vec<u8> {
         "--b\nContent-Type: application/pdf; name=bill.pdf\n\n{}\n",
         pdf(&text)
     );
+
     format!(
         "Authentication-Results: mx.post.example; dkim=pass header.d={shop}\n\
          Received: from out.{shop} ([203.0.113.5]) by mx.post.example; 2 Mar 2024 10:00:00 +0000\n{signature}\
@@ -170,6 +174,7 @@ fn pdf(content: &str) -> String {
         table += &format!("{:010} 00000 n\r\n", file.len());
         file += &format!("{number} 0 obj\r\n{object}\r\nendobj\r\n");
     }
+
     format!(
         "{file}{table}trailer<</Size 6/Root 1 0 R>>\r\nstartxref\r\n{}\r\n%%EOF",
         file.len()

@@ -39,6 +39,7 @@ pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
     if let (CHILD, [home, port]) = (name, arguments) {
         return threads.block_on(child(home.into(), port));
     }
+
     machine::print();
     if name == "MARKET" {
         threads.block_on(load::run(number(0, 60)?, number(1, 5_000)?));
@@ -63,6 +64,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         metrics: None,
     };
+
     let mut market = Market::start(config, Arc::new(ThisMachine))
         .await
         .map_err(|error| error.to_string())?;

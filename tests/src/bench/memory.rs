@@ -45,6 +45,7 @@ pub fn run() {
                 verdict(&[(few, 25.0)])
             ),
         );
+
         line(
             "W6 100,000 idle relationships more",
             engine.as_str(),
@@ -64,12 +65,14 @@ pub fn measure(engine: EngineName, relationships: usize) -> f64 {
     for page in prepared::pages(RECORDS, 1, 100) {
         node.ask(prepared::import(page));
     }
+
     for start in (0..relationships).step_by(AT_ONCE) {
         let names =
             (start..(start + AT_ONCE).min(relationships)).map(|number| format!("customer{number}"));
         let batch = prepared::relationships(&node, names);
         node.commit(&batch);
     }
+
     node.keep_vault(&dir.at("vault"));
     node.close();
     let output = Process::new(std::env::current_exe().expect("this program has a file"))
@@ -96,6 +99,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault] = arguments else {
         return Err("three arguments".to_owned());
     };
+
     let bytes = std::fs::read(vault).map_err(|error| error.to_string())?;
     let vault = Vault::read(&bytes)
         .expect("it was written")
@@ -112,6 +116,7 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     while node.is_restless() {
         node.step(Event::Tick);
     }
+
     let resident =
         machine::field("/proc/self/status", "VmRSS").ok_or("this system does not tell")?;
     println!("{}", resident.trim_end_matches("kB").trim());

@@ -56,6 +56,7 @@ pub fn measure(home: &Path, engine: &str) {
             format_args!("PostgreSQL is not installed"),
         );
     }
+
     let database = Postgres::start();
     fills(
         &Api::of(home).within(Duration::from_secs(90)),
@@ -95,6 +96,7 @@ pub(super) fn fills(
             let figure = began.elapsed();
             people = database.sql("SELECT count(DISTINCT person) FROM allod.lent");
             assert_ne!(people, "0", "nobody lends anything");
+
             series.push(
                 runtime
                     .block_on(plain_batches(database))
@@ -106,6 +108,7 @@ pub(super) fn fills(
                 .expect("the mirror is removed");
             database.sql("TRUNCATE allod.held, allod.lent");
         }
+
         let reached = verdict(&[(series.ratio().median, 3.0)]);
         print(
             &format!("{name} {people} people, {heading}"),
@@ -131,6 +134,7 @@ async fn plain_batches(database: &Postgres) -> Result<Duration, Error> {
     let held = client.prepare(HELD).await?;
     let lent = client.prepare(LENT).await?;
     let began = Instant::now();
+
     for batch in &batches {
         let (loans, records) = batch.split_at(held.params().len());
         let tx = client.transaction().await?;

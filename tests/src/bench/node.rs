@@ -128,6 +128,7 @@ impl Node {
                 .scan(&[], after.as_deref(), COPY_ROWS)
                 .expect("memory can be read");
             let Some((last, _)) = rows.last() else { break };
+
             after = Some(last.clone());
             let mut batch = Batch::new();
             for (key, value) in rows {

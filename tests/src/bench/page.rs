@@ -60,6 +60,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             .collect(),
         about: Vec::new(),
     });
+
     for number in 0..companies {
         pair.meet(number);
         let lent = own.iter().map(|(field, _)| column(field)).collect();
@@ -75,6 +76,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             terms: None,
         };
         let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
+
         pair.command(
             Who::Vendor,
             command::Ask {
@@ -85,15 +87,18 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             },
         )
         .expect("it is asked");
+
         pair.person.ask(command::Rename {
             old: petname(number),
             new: hostile_name(number),
         });
     }
+
     let mut node = pair.person.moved_to(engine, &home.join("store"));
     for page in prepared::pages(records, 10, 40) {
         node.ask(prepared::import(page));
     }
+
     node.keep_vault(&home.join("vault"));
     node.close();
 }
@@ -107,6 +112,7 @@ pub fn run() {
             format_args!("no daemon beside this program: cargo build --release -p allod-node"),
         );
     };
+
     let dir = Dir::new();
     let engine = EngineName::default();
     let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
@@ -120,6 +126,7 @@ pub fn run() {
             .as_str()
             .expect("a link"),
     );
+
     let mut load = |path: &str| {
         let began = Instant::now();
         let answer = http.get(path);
@@ -129,6 +136,7 @@ pub fn run() {
         );
         (began.elapsed(), answer.head.len() + answer.body.len())
     };
+
     line(
         "PAGE first screen after unlocking",
         engine,
@@ -138,12 +146,14 @@ pub fn run() {
         .map(|path| load(path).1)
         .iter()
         .sum();
+
     let mut measure = |name: &str, path: &str, before: &dyn Fn()| {
         let mut series = Series::default();
         for _ in 0..ROUNDS {
             before();
             series.push(load("/nothing").0, load(path).0, 1);
         }
+
         let kb = (assets + load(path).1) as f64 / 1e3;
         let reached = verdict(&[(series.figure().median, GOAL_SECONDS), (kb, GOAL_KB)]);
         print(
@@ -153,6 +163,7 @@ pub fn run() {
             format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"),
         );
     };
+
     let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"]
         .as_str()
         .expect("an ask")
@@ -192,6 +203,7 @@ pub fn run() {
     ] {
         measure(path, path, &|| ());
     }
+
     let lend = json!({ "peer": hostile_name(1), "selectors": ["contact/me/name"], "purpose": "DeliveryOfGoods" });
     measure("/ after a change", "/", &|| {
         drop(api.post("/v1/grants", &lend).expect("it is lent"))

@@ -140,6 +140,7 @@ impl Pair {
         let addresses = vec!["/ip4/127.0.0.1/tcp/4100".to_owned()];
         pair.inbox
             .push_back((Who::Vendor, Event::Listening { addresses }));
+
         pair.inbox.push_back((
             Who::Person,
             Event::Listening {
@@ -166,6 +167,7 @@ impl Pair {
         else {
             panic!("an invitation is made")
         };
+
         let (ticket, event) = self.person.event_of(command::Accept {
             text,
             petname: Some(petname(n)),
@@ -179,6 +181,7 @@ impl Pair {
             PairingStage::Comparing,
             "the words are there to compare"
         );
+
         self.command(
             Who::Vendor,
             command::Confirm {
@@ -187,6 +190,7 @@ impl Pair {
             },
         )
         .expect("confirmed");
+
         self.command(
             Who::Person,
             command::Confirm {
@@ -197,6 +201,7 @@ impl Pair {
         .expect("confirmed");
         let peer = self.person.ask(command::Peer { name: petname(n) });
         assert_eq!(peer.state.as_str(), "paired");
+
         let known_as = self.newest_customer();
         if known_as != customer(n) {
             self.vendor.ask(command::Rename {
@@ -259,6 +264,7 @@ impl Pair {
                     self.perform(who, effect);
                 }
             }
+
             for who in [Who::Person, Who::Vendor] {
                 if self.node(who).is_restless() {
                     self.inbox.push_back((who, Event::Tick));
@@ -302,6 +308,7 @@ impl Pair {
                         outbound_id: None,
                     },
                 ));
+
                 self.inbox.push_back((
                     who,
                     Event::LinkUp {

@@ -66,6 +66,7 @@ pub fn pages(
         item
     };
     let mut next = 0;
+
     std::iter::from_fn(move || {
         let end = (next + PAGE_RECORDS).min(records);
         let page: Vec<ImportItem> = (next..end).map(&item).collect();

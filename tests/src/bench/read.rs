@@ -54,9 +54,11 @@ pub fn run() {
     prepared::lend_column(&mut pair);
     let column = column_paths(&pair.vendor);
     assert_eq!(column.len(), VALUES, "the vendor holds the column");
+
     for engine in ENGINES {
         measure("W1 read, column of 100,000", &pair.vendor, engine, &column);
     }
+
     let (pair, single) = lent_one_by_one();
     for engine in ENGINES {
         measure(
@@ -127,6 +129,7 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
         })
         .collect();
     let start = Instant::now();
+
     for event in events.drain(..) {
         let effects = vendor.step(event);
         let [
@@ -138,6 +141,7 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
         else {
             panic!("a read is answered at once with its value")
         };
+
         let output: &dyn std::any::Any = &**output;
         let fields: &Vec<command::FieldView> =
             output.downcast_ref().expect("a read returns fields");

@@ -71,6 +71,7 @@ pub fn run() {
             });
         }
     }
+
     for engine in ENGINES {
         let mut crowds: Vec<&mut Crowd> = crowds
             .iter_mut()
@@ -105,6 +106,7 @@ impl Crowd {
         for (grant, case) in grants.iter().zip(&mut self.cases) {
             one(&mut self.pair.person, number, grant, case);
         }
+
         // Long enough to dial again; the vendor drops what it held.
         self.pair.let_pass(Duration::from_secs(600));
         self.pair.settle();
@@ -152,6 +154,7 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
             );
         }
     }
+
     let least = ratios.iter().copied().fold(f64::MAX, f64::min);
     let most = ratios.iter().copied().fold(0.0, f64::max);
     let spread = most / least - 1.0;
@@ -176,6 +179,7 @@ fn one(person: &mut Node, number: usize, grant: &str, case: &mut Case) {
         .iter()
         .any(|effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. }));
     assert!(answered, "it is acknowledged by this commit");
+
     case.series.push(floor, figure, 1);
     case.rows.push(person.last_commit().count as f64);
     case.sizes.push(person.last_commit().size_bytes as f64);
@@ -208,6 +212,7 @@ fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
         *grant.id.as_bytes(),
         *peer.scope(grant.id).as_bytes(),
     ];
+
     writes
         .writes()
         .filter(|(key, _)| key[0] != allod_protocol::step::table::Table::Jobs.byte())

@@ -42,11 +42,13 @@ pub fn run(options: &[String]) -> Result<(), String> {
             _ => return Err(USAGE.to_owned()),
         }
     }
+
     let daemon =
         daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
     if !allod_harness::Postgres::is_installed() {
         return Err("PostgreSQL is not installed".into());
     }
+
     let company = || company::Company::new(&daemon);
     let is_wanted = |part| only.is_none_or(|only| only == part);
     super::machine::print();

@@ -195,21 +195,25 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let [engine, home, vault, then] = arguments else {
         return Err("four arguments".to_owned());
     };
+
     let engine = serde_json::from_value(serde_json::json!(engine))
         .map_err(|_| "no such engine".to_owned())?;
     if then == COUNT {
         return count(engine, home.as_ref());
     }
+
     let mut node = opened(engine, home.as_ref(), vault.as_ref());
     let wanted = path(&format!("{}/field3", prepared::record(RECORDS / 2)));
     let get = command::Get::new(vec![FieldOrRecord::Field(wanted)], None);
     let fields = node.ask(get);
     assert_eq!(fields.len(), 1);
+
     println!("read");
     if then == STOP {
         node.close();
         return Ok(());
     }
+
     loop {
         for number in 0..RECORDS {
             let field = path(&format!("{}/field4", prepared::record(number)));

@@ -36,6 +36,7 @@ pub fn run() {
     let offers: Vec<Offer> = (0..TARIFFS).map(made_up).collect();
     let zone = time_text::zone("Europe/Paris").expect("a known zone");
     let answers = [(ComputedAnswer::EnergyYearly, Some(Scalar::Integer(6_000)))];
+
     let judge = |offers: &[Offer]| {
         let began = Instant::now();
         let year = Year::of(&readings, &zone);
@@ -56,6 +57,7 @@ pub fn run() {
     for _ in 0..ITERATIONS {
         series.push(judge(&offers[..1]), judge(&offers), 1);
     }
+
     let reached = verdict(&[(series.figure().median, 1.0)]);
     print(
         "TARIFFS 1,000 against 17,520 half-hours",

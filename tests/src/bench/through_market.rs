@@ -79,6 +79,7 @@ fn measure(engine: EngineName, binary: &Path) {
     let mut sides = [1, 2]
         .map(|number| Side::open(&market, number, engine, &dir.at(&format!("floor{number}"))));
     let mut series = Series::default();
+
     for number in 0..CHANGES {
         sides.iter_mut().for_each(Side::begin_read);
         std::thread::sleep(SETTLE);
@@ -97,11 +98,13 @@ fn measure(engine: EngineName, binary: &Path) {
             "the vendor has it: {written}"
         );
     }
+
     let peer = person
         .api()
         .get(&format!("/v1/peers/{}", pair.acceptors), &[])
         .expect("a peer is shown");
     assert_eq!(peer["via"], "market", "it went through the market");
+
     let reached = verdict(&[(series.ratio().median, 3.0)]);
     print(
         "REACH set through a market, answered",
@@ -128,6 +131,7 @@ fn unreachable(
     )
     .expect("settings can be changed");
     node.must_start();
+
     node.api()
         .post(
             "/v1/markets",
@@ -199,6 +203,7 @@ impl Side {
         ));
         let store =
             allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
+
         Self {
             store,
             secret,

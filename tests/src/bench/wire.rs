@@ -103,6 +103,7 @@ pub fn connect(near: Node, far: Node) -> (End, Far) {
     for stream in [&ours, &theirs] {
         stream.set_nodelay(true).expect("TCP has this option");
     }
+
     let (note, stamps) = mpsc::channel();
     let mut far = End::new(far, theirs);
     let thread = thread::spawn(move || {
@@ -112,6 +113,7 @@ pub fn connect(near: Node, far: Node) -> (End, Far) {
     });
     let mut near = End::new(near, ours);
     near.begin(Vec::new());
+
     while near.node.is_restless() || !near.waiting.is_empty() {
         if near.node.is_restless() {
             near.step(Event::Tick);
@@ -214,6 +216,7 @@ impl End {
                 self.note(note, commits);
             }
             let Ok(frame) = self.receive() else { return };
+
             let commits = self.node.commits();
             match frame.kind {
                 Kind::Stop => return,
@@ -353,6 +356,7 @@ impl End {
         };
         let length = usize::try_from(number(&head[9..])).expect("four bytes fit");
         assert!(length <= FRAME_MAX_BYTES, "a frame of {length} bytes");
+
         let mut bytes = vec![0; length];
         self.stream.read_exact(&mut bytes)?;
         Ok(Frame {

@@ -35,6 +35,7 @@ fn wanted() -> Result<Wanted, String> {
         find: Vec::new(),
     };
     let mut words = std::env::args().skip(1);
+
     while let Some(word) = words.next() {
         let mut value = || words.next().ok_or_else(|| format!("{word} wants a value"));
         let secret = |path: String| {
@@ -54,6 +55,7 @@ fn wanted() -> Result<Wanted, String> {
             other => return Err(format!("one home at a time; {other} is a second one")),
         }
     }
+
     if wanted.home.as_os_str().is_empty() {
         Err("which home?".to_owned())
     } else {
@@ -71,9 +73,11 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
         loot.vaults.extend(vaults);
         files.extend(old_files);
     }
+
     for traffic in &wanted.traffic {
         files.push(fs::read(traffic).map_err(|error| format!("{}: {error}", traffic.display()))?);
     }
+
     let bytes: usize = files.iter().map(Vec::len).sum();
     let mut tables: BTreeMap<char, usize> = BTreeMap::new();
     for (key, _) in &loot.rows {
@@ -81,6 +85,7 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
             .entry(key.first().map_or('?', |byte| char::from(*byte)))
             .or_default() += 1;
     }
+
     println!(
         "{} files, {bytes} bytes, {} vaults opened",
         files.len(),
@@ -98,6 +103,7 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
         spoils.keys.len(),
         spoils.tries
     );
+
     for (cell, plain) in &spoils.cells {
         let value = CellContent::decode(plain)
             .map_or_else(|_| "?".to_owned(), |content| content.value.to_string());
@@ -106,6 +112,7 @@ fn attack(wanted: &Wanted) -> Result<bool, String> {
             cell.grant, cell.selector, cell.version
         );
     }
+
     let mut any = false;
     for text in &wanted.find {
         let opened = spoils.knows(text);

@@ -37,6 +37,7 @@ fn main() -> ExitCode {
         }
         _ => allod_tests::bench::run(&arguments),
     };
+
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(problem) => {

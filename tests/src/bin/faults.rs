@@ -54,6 +54,7 @@ fn main() -> ExitCode {
     let mut strict = false;
     let mut chosen = Vec::new();
     let mut words = std::env::args().skip(1);
+
     while let Some(word) = words.next() {
         let mut value = || words.next().unwrap_or_default();
         match word.as_str() {
@@ -74,6 +75,7 @@ fn main() -> ExitCode {
             },
         }
     }
+
     if plan.engines.is_empty() {
         plan.engines = ENGINES.map(str::to_owned).to_vec();
     }
@@ -81,6 +83,7 @@ fn main() -> ExitCode {
         chosen = FAMILIES.to_vec();
         chosen.retain(|(name, _)| *name != "update" || plan.older_exe.is_some());
     }
+
     println!(
         "seed {}, {:?} form, {}",
         plan.seed,
@@ -91,6 +94,7 @@ fn main() -> ExitCode {
     let mut ran = 0;
     let mut not_run = 0;
     let mut parts = 0;
+
     for (name, run) in chosen {
         let began = std::time::Instant::now();
         let findings = run(&plan);
@@ -102,6 +106,7 @@ fn main() -> ExitCode {
             .iter()
             .filter(|(extent, _)| *extent == Extent::Part)
             .count();
+
         if left_out.iter().any(|(extent, _)| *extent == Extent::Whole) {
             not_run += 1;
         } else {
@@ -112,11 +117,13 @@ fn main() -> ExitCode {
                 began.elapsed().as_secs_f64()
             );
         }
+
         findings
             .iter()
             .for_each(|finding| println!("FOUND {finding}"));
         found += findings.len();
     }
+
     println!(
         "{ran} families run, {not_run} left out and {parts} parts of others; {found} findings"
     );
@@ -124,6 +131,7 @@ fn main() -> ExitCode {
         println!("the homes are kept in {}", plan.dir.display());
         return ExitCode::FAILURE;
     }
+
     let _ = std::fs::remove_dir_all(&plan.dir);
     if strict && not_run + parts > 0 {
         ExitCode::FAILURE

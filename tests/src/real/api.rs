@@ -111,6 +111,7 @@ fn judge(answer: &Response) -> Result<Value, Fault> {
     if status == 200 {
         return Ok(value);
     }
+
     let text = |name: &str| value["error"][name].as_str().unwrap_or_default().to_owned();
     Err(Fault::Refused {
         status,
@@ -167,6 +168,7 @@ mod tests {
                     .unwrap()
                     .success()
             );
+
             stream
                 .write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}")
                 .unwrap();

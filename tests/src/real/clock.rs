@@ -65,6 +65,7 @@ pub fn run(plan: &Plan) -> Findings {
             .note(Extent::Whole, "libfaketime is not at hand");
         return Findings::new();
     };
+
     let jumps: &[&str] = match plan.form {
         Form::Short => &["+3y", "-3y"],
         Form::Soak => &["+3y", "-3y", "+15y", "+1h", "-1h", "+200y"],

@@ -74,6 +74,7 @@ fn judged(plan: &Plan, older: Option<&Path>) -> Findings {
     let Ok(database) = database.map_err(|why| plan.left_out.note(Extent::Whole, why)) else {
         return Findings::new();
     };
+
     let findings = Mutex::default();
     let last = live(plan, older, &database, &findings).err();
     let findings: BTreeSet<String> = findings
@@ -110,6 +111,7 @@ fn live(
         .join(if older.is_some() { "update" } else { "company" });
     let mut fleet = Fleet::start(older.unwrap_or(&plan.exe), &dir, &database.url)?;
     let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(SHARDS);
+
     // Each shard gets customers on both programs.
     let exe_of = |number: usize| match older {
         Some(older) if (number / SHARDS).is_multiple_of(2) => older,
@@ -120,6 +122,7 @@ fn live(
         .collect::<Result<_, _>>()?;
     let key = fleet.key.clone();
     let gateways = fleet.gateways.clone();
+
     let scene = &Scene {
         database,
         customers,
@@ -128,6 +131,7 @@ fn live(
         is_over: false.into(),
         reads: 0.into(),
     };
+
     let faults = if older.is_some() {
         1
     } else {
@@ -147,6 +151,7 @@ fn live(
                 scene.judge_mirror().map(drop)
             })
         });
+
         // Each gateway has a program of its own, so that a frozen one holds up no other.
         for (gateway, number) in gateways.iter().zip(3..) {
             let program = move |one: &Customer, rng: &mut TestRng| match rng.one_in(5) {
@@ -158,12 +163,14 @@ fn live(
             let rng = rng.split(number);
             scope.spawn(move || scene.repeat(pause * 3, rng, program));
         }
+
         // Also a panic must stop the other threads, or the scope would never end.
         let _stops = Stops(&scene.is_over);
         let mut rng = rng.split(0);
         if older.is_some() {
             return scene.update(&mut fleet, &plan.exe, &mut rng);
         }
+
         (0..faults).try_for_each(|number| {
             let began = Instant::now();
             let what = scene
@@ -312,6 +319,7 @@ impl Scene<'_> {
             Some(pause) => thread::sleep(pause),
             None => drop(fleet.successor(writer)?),
         }
+
         fleet.replace(writer)?;
         self.change_arrives(fleet, witness, None)?;
         Ok(format!(
@@ -332,6 +340,7 @@ impl Scene<'_> {
             Some(pause) => thread::sleep(pause),
             None => drop(self.change_arrives(fleet, witness, Some(fleet.successor(writer)?))?),
         }
+
         // This call waits in the frozen node's socket, whose cache has an older value than its
         // successor has shown.
         thread::scope(|scope| {
@@ -344,6 +353,7 @@ impl Scene<'_> {
                 Ok(fleet.restart_if_fenced(writer)?.then_some(()))
             })?;
         }
+
         self.change_arrives(fleet, witness, None)?;
         Ok(format!("{} was frozen", fleet.homes[writer].name))
     }
@@ -378,6 +388,7 @@ impl Scene<'_> {
         let Some(texts) = self.database.mirrored() else {
             return Ok(None);
         };
+
         ledgers
             .iter()
             .flat_map(|ledger| ledger.judge_mirror(&texts))
@@ -401,6 +412,7 @@ impl Scene<'_> {
                 );
                 Ok((shown == Some(lent) && purges == 0 && invoices.is_empty()).then_some(writer))
             });
+
             let lost = customer.invoices_lost(
                 &fleet.homes[settled.map_err(|what| format!("{what}: {lacking}"))?].api(),
             );
@@ -409,6 +421,7 @@ impl Scene<'_> {
                     .map(|number| format!("invoice/{number} was acknowledged, and is lost")),
             );
         }
+
         let lent: BTreeSet<String> = self
             .customers
             .iter()
@@ -429,6 +442,7 @@ impl Scene<'_> {
             .map(|shard| fleet.writer(shard))
             .collect::<Result<Vec<_>, _>>()?;
         let customers = self.customers.iter().map(|customer| &customer.node);
+
         for node in writers
             .iter()
             .map(|writer| &fleet.homes[*writer])
@@ -440,6 +454,7 @@ impl Scene<'_> {
                     .map(|what| format!("{}: {what}", node.name)),
             );
         }
+
         self.note(
             fleet
                 .homes
@@ -463,6 +478,7 @@ impl Scene<'_> {
                 .count();
             invoices += ledger.invoices.len();
         }
+
         let customers = self.customers.len();
         let reads = self.reads.load(Relaxed);
         println!(

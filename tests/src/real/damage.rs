@@ -110,6 +110,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             }
         }
     }
+
     println!(
         "damage {engine}: {}; findings: {}",
         told(&outcomes),
@@ -129,6 +130,7 @@ fn kill_at_work(plan: &Plan, clean: &mut Prepared, dir: &Path) -> Prepared {
     copy_home(&clean.home, &node.home);
     node.must_start();
     let oracle = Mutex::new(clean.oracle.clone());
+
     for (number, bytes) in [50, 3_000, 30_000, 400, 120_000, 90]
         .into_iter()
         .enumerate()
@@ -143,6 +145,7 @@ fn kill_at_work(plan: &Plan, clean: &mut Prepared, dir: &Path) -> Prepared {
             workload::grant(&node.api(), &clean.peer, &path, &oracle).expect("a sound node lends");
         workload::revoke(&node.api(), &grant, &oracle).expect("a sound node takes back");
     }
+
     node.kill();
     let oracle = oracle.into_inner().unwrap_or_else(PoisonError::into_inner);
     Prepared {
@@ -169,6 +172,7 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
         .expect("a store has files");
     let written = written_bytes(&largest);
     let mut cases = Vec::new();
+
     for number in 0..flips {
         let file = match number % 10 {
             0 => &beside[rng.index(beside.len())],
@@ -180,6 +184,7 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
         } else {
             length(file)
         };
+
         if end > 0 {
             cases.push((
                 file.clone(),
@@ -190,6 +195,7 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
             ));
         }
     }
+
     for number in 0..others {
         let last = written.div_ceil(SECTOR_BYTES);
         let back = |rng: &mut TestRng| SECTOR_BYTES * last.saturating_sub(rng.below(64));
@@ -229,6 +235,7 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
             ),
         });
     }
+
     for file in store.iter().chain(&beside) {
         cases.push((file.clone(), Damage::Cut { length: 0 }));
         cases.push((
@@ -262,6 +269,7 @@ fn files(dir: &Path) -> Vec<PathBuf> {
             files.push(path);
         }
     }
+
     files.sort();
     files
 }
@@ -286,6 +294,7 @@ fn one(
     };
     let mut found: Findings = outcome.as_ref().err().cloned().into_iter().collect();
     found.extend(spoke_of_a_panic(&node));
+
     if node.process().is_some() {
         match node.stop() {
             Ok(()) => {}
@@ -293,6 +302,7 @@ fn one(
             Err(None) => found.push("it does not stop".to_owned()),
         }
     }
+
     if found.is_empty() {
         Ok(outcome.unwrap_or_default())
     } else {
@@ -308,6 +318,7 @@ fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
     if found.is_empty() && logs.is_ok() {
         return Ok("did no harm".to_owned());
     }
+
     let until = Instant::now() + ENDED_WITHIN;
     let says_so = |fault: &Fault| fault.is("damaged");
     while Instant::now() < until {
@@ -323,6 +334,7 @@ fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
             return Ok("was seen in use".to_owned());
         }
     }
+
     // A chain that does not verify is a report too, if every value is right.
     match (found.is_empty(), logs) {
         (true, Err(_)) => Ok("was seen by verify".to_owned()),

@@ -121,6 +121,7 @@ pub fn prepare(plan: &Plan, engine: &str, dir: &Path) -> Prepared {
         .acceptors;
     let oracle = Mutex::new(Oracle::default());
     let api = alice.api();
+
     for (number, bytes) in [40, 900, 4_100, 70_000, TEXT_MAX_BYTES, 300, 2_000, 9_000]
         .into_iter()
         .enumerate()
@@ -138,6 +139,7 @@ pub fn prepare(plan: &Plan, engine: &str, dir: &Path) -> Prepared {
             }
         }
     }
+
     alice.stop().expect("a sound node stops");
     shop.stop().expect("a sound node stops");
     let mut oracle = oracle.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -203,6 +205,7 @@ fn every_call(plan: &Plan, engine: &str) -> Findings {
                 }
             }
         }
+
         // No node can do without its writes and syncs, so one that always did all met no fault.
         if [WRITES, SYNCS].contains(&way.calls)
             && outcomes.keys().all(|outcome| outcome == "did all")
@@ -212,6 +215,7 @@ fn every_call(plan: &Plan, engine: &str) -> Findings {
                 way.name
             ));
         }
+
         println!(
             "disk {engine}, {}: {cases} of {calls} calls; {}",
             way.name,
@@ -235,15 +239,18 @@ fn traced(way: &Way, home: &Path, rest: &[String]) -> Vec<String> {
     let mut under: Vec<String> = ["strace", "-f", "-qq", "-e", "signal=none"]
         .map(str::to_owned)
         .to_vec();
+
     // With seccomp the node stops only at the calls that are traced, but strace then injects no
     // signal.
     if !way.dies() {
         under.push("--seccomp-bpf".to_owned());
     }
+
     under.extend(["-e".to_owned(), format!("trace={}", way.calls)]);
     for path in way.files.iter().flat_map(|name| named(&home.join(name))) {
         under.extend(["-P".to_owned(), path.display().to_string()]);
     }
+
     under.extend_from_slice(rest);
     under
 }
@@ -254,6 +261,7 @@ fn named(path: &Path) -> Vec<PathBuf> {
     let Some(begin) = text.strip_suffix('*') else {
         return vec![path.to_owned()];
     };
+
     let entries = path
         .parent()
         .and_then(|dir| fs::read_dir(dir).ok())
@@ -288,6 +296,7 @@ fn count(plan: &Plan, prepared: &Prepared, dir: &Path, way: &Way) -> usize {
     let _ = node.stop();
     let text = fs::read_to_string(trace).unwrap_or_default();
     let mut threads: BTreeMap<&str, usize> = BTreeMap::new();
+
     for line in text
         .lines()
         .filter(|line| line.contains('(') && !line.contains("resumed>"))
@@ -325,6 +334,7 @@ fn one(
     );
     let oracle = Mutex::new(prepared.oracle.clone());
     let dies = way.dies();
+
     let outcome = match node.start() {
         Err(NotReady::Hung) => return Err(vec!["it hung at its start".to_owned()]),
         Err(NotReady::Ended(ended)) => {
@@ -350,6 +360,7 @@ fn one(
     node.kill();
     node.under.clear();
     let mut oracle = oracle.into_inner().unwrap_or_else(PoisonError::into_inner);
+
     match begin(&mut node) {
         Err(what) => found.push(format!("on a sound disk again, {what}")),
         Ok(()) => {
@@ -362,6 +373,7 @@ fn one(
             );
         }
     }
+
     if found.is_empty() {
         Ok(outcome.unwrap_or_default())
     } else {
@@ -374,6 +386,7 @@ fn plain(ended: &Ended, dies: bool) -> Result<String, String> {
     if dies && (ended.signal == Some(libc::SIGKILL) || ended.exit == Some(128 + libc::SIGKILL)) {
         return Ok("died".to_owned());
     }
+
     ended.is_plain()?;
     let object = ended
         .said
@@ -405,6 +418,7 @@ fn small_disk(plan: &Plan, engine: &str) -> Findings {
         );
         return Findings::new();
     }
+
     let findings = on_small_disk(plan, engine, &disk, &|| {
         mount(&disk, "remount,size=64m,mode=0700")
     });
@@ -435,6 +449,7 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
     if let Err(what) = begin(&mut alice) {
         return vec![format!("{engine}, a small disk: {what}")];
     }
+
     let refused = loop {
         let path = format!("note/{writes}/text");
         let content = oracle
@@ -447,11 +462,13 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
             Err(fault) => break fault,
         }
     };
+
     if !matches!(&refused, Fault::Refused { id, .. } if id == "disk-full") {
         findings.push(format!(
             "{engine}, a small disk: a write ended with {refused:?}"
         ));
     }
+
     // It goes on, and it starts again on the full disk.
     findings.extend(
         oracle
@@ -469,10 +486,12 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
                 .compare(&alice.api(), true),
         ),
     }
+
     alice.kill();
     if !enlarge() {
         findings.push(format!("{engine}: the small disk can't be enlarged"));
     }
+
     match begin(&mut alice) {
         Err(what) => findings.push(format!("{engine}, the disk has room again: {what}")),
         Ok(()) => {
@@ -482,6 +501,7 @@ fn on_small_disk(plan: &Plan, engine: &str, disk: &Path, enlarge: &dyn Fn() -> b
             let _ = alice.stop();
         }
     }
+
     println!(
         "disk {engine}, 4 MiB: full after {writes} writes; findings: {}",
         findings.len()

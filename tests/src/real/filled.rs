@@ -46,6 +46,7 @@ pub fn on(plan: &Plan, engine: &str) -> Findings {
         );
         return Findings::new();
     }
+
     let findings = match filled(plan, engine, &dir, &disk) {
         Ok(()) => Findings::new(),
         Err(what) => vec![format!("{engine}, a disk that a peer fills: {what}")],

@@ -71,6 +71,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     watch.reset();
     let began = Instant::now();
     let score = Arc::new(Score::default());
+
     let sent = runtime.block_on(async {
         let address = format!("/ip4/127.0.0.1/tcp/{}", shop.port());
         let senders: Vec<Raw> = (0..SENDERS)
@@ -90,6 +91,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let most = watch.most();
     drop(runtime);
     let mut findings = honest.end();
+
     // What was heard is remembered for a minute, so that it is not passed on twice.
     let over = Instant::now();
     let left = loop {
@@ -100,6 +102,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         }
     };
     let forgotten = over.elapsed();
+
     println!(
         "hints {engine}: {sent} hints in {:.0} s over {} connections, {} of them cut off; resident {} MiB before, at most {} MiB, \
          {} MiB more {:.0} s after; {} KiB of it passed on; calm: {calm}; under it: {under}",
@@ -112,11 +115,13 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         forgotten.as_secs_f64(),
         score.heard_bytes.load(Relaxed) >> 10
     );
+
     if sent < wanted {
         findings.push(format!(
             "only {sent} of {wanted} hints were taken off in {DEADLINE:?}"
         ));
     }
+
     // One sender listens to all topics. What the node forwards to it proves that the node read the
     // hints.
     let heard = score.heard_bytes.load(Relaxed);
@@ -134,12 +139,14 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     if under.is_empty() {
         findings.push("nothing was delivered while hints came".to_owned());
     }
+
     let after = picture(&shop.api());
     if before != after {
         findings.push(format!(
             "somebody was let in: before {before}, after {after}"
         ));
     }
+
     for node in [&mut alice, &mut shop] {
         findings.extend(verified(&node.api()).err());
         findings.extend(spoke_of_a_panic(node));
@@ -149,6 +156,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
                 .map(|ended| format!("it does not stop: {ended:?}")),
         );
     }
+
     findings
         .into_iter()
         .map(|what| format!("hints {engine}: {what}"))
@@ -178,6 +186,7 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
         rpc.subscribe(&format!("/allod/mail/{topic:02}"))
     });
     senders[0].write(Speaks::Mesh, all.bytes(), true);
+
     while sent() < wanted && Instant::now() < until {
         for sender in senders {
             let mut rpc = Rpc::default();
@@ -199,11 +208,13 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
                     3 => hint::encode(&key(&mut noise), false, Timestamp::from_millis(0)),
                     _ => hint::encode(&key(&mut noise), false, now),
                 };
+
                 if known.len() < 200 {
                     known.push(data.clone());
                 }
                 rpc = rpc.publish(&format!("/allod/mail/{:02}", rng.below(64)), &data);
             }
+
             sender.write(Speaks::Mesh, rpc.bytes(), true);
             if score.heard_bytes.load(Relaxed) < forwarded_min_bytes(wanted) {
                 thread::sleep(Duration::from_millis(500));
@@ -211,6 +222,7 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
         }
         thread::sleep(Duration::from_millis(20));
     }
+
     // What was handed over last is still under way.
     thread::sleep(Duration::from_secs(1));
     sent()

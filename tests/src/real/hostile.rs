@@ -96,6 +96,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         watch.now() >> 20
     );
     let apart = apart && processors.as_ref().is_some_and(|all| all.only(1));
+
     println!(
         "hostile {engine}: attackers {}",
         if apart {
@@ -104,6 +105,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             "on all processors"
         }
     );
+
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()
@@ -117,6 +119,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         form: plan.form,
     };
     let chosen = |name: &str| plan.attack.as_deref().is_none_or(|only| only == name);
+
     for (attack_name, attack, sources) in ATTACKS.iter().filter(|(name, ..)| chosen(name)) {
         let name = format!("{engine}, {attack_name}");
         honest.take();
@@ -136,6 +139,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             "hostile {name}: p99 to calm: calls {:.2}, deliveries {:.2}",
             ratios[0], ratios[1]
         );
+
         // Times on a shared machine prove nothing, so only the long form, run by hand, checks them.
         if target.form == Form::Soak
             && ratios
@@ -144,6 +148,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         {
             findings.push(format!("{name}: honest work is slower by {ratios:.2?}"));
         }
+
         if let Err(still) = recovered {
             findings.push(format!(
                 "{name}: not as before within {:?}: {still} after {calm}",
@@ -153,6 +158,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         if watch.most() > RSS_MAX_BYTES {
             findings.push(format!("{name}: {} MiB resident", watch.most() >> 20));
         }
+
         findings.extend(spoke_of_a_panic(&shop));
         if shop.api().get("/v1/status", &[]).is_err() {
             findings.push(format!(
@@ -162,6 +168,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             return findings;
         }
     }
+
     drop(runtime);
     findings.extend(honest.end());
     let after = picture(&shop.api());
@@ -170,6 +177,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             "somebody was let in: before {before}, after {after}"
         ));
     }
+
     findings.extend(
         [&alice, &shop]
             .into_iter()
@@ -298,6 +306,7 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
             refused += 1;
             continue;
         };
+
         let mut stream = stream
             .into_std()
             .expect("a socket of the runtime is one of the system");
@@ -313,6 +322,7 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
         };
         open.push(stream);
     }
+
     let opened = open.len();
     // Each says one byte now and then, as slowly as it can.
     let until = Instant::now() + target.lasts;
@@ -327,6 +337,7 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
         });
         thread::sleep(Duration::from_millis(500));
     }
+
     format!(
         "{opened} opened, {refused} refused, {} still open at the end",
         open.len()
@@ -363,6 +374,7 @@ fn handshakes(target: &Target<'_>, sources: Sources) -> String {
     for one in all {
         let _ = runtime.block_on(one);
     }
+
     format!(
         "{} handshakes of {} tried",
         done.load(Relaxed),
@@ -384,6 +396,7 @@ fn datagrams(target: &Target<'_>, _: Sources) -> String {
             1 | 2 => datagram[..6].copy_from_slice(&[0xc3, 0, 0, 0, 1, 8]),
             _ => datagram.truncate(rng.index(60)),
         }
+
         sent += u64::from(socket.send_to(&datagram, target.tcp()).is_ok());
         if sent.is_multiple_of(50) {
             thread::sleep(Duration::from_millis(2));
@@ -438,6 +451,7 @@ fn frames(target: &Target<'_>, sources: Sources) -> String {
                 (Speaks::Session, 1..=4) => rng.index(60_000),
                 _ => rng.index(2_000),
             };
+
             // The first bytes of a true message: a version, a kind, then what would be a route.
             let mut body = vec![0, 1, 0, (rng.below(6)) as u8];
             body.resize_with(4 + length, || rng.next() as u8);
@@ -472,6 +486,7 @@ fn gossip(target: &Target<'_>, sources: Sources) -> String {
         // Ten attackers with fifty hints each, twenty times a second.
         thread::sleep(Duration::from_millis(50));
     }
+
     let left = score.fed.load(Relaxed) * 50;
     format!(
         "{hints} hints, {left} left, {} a second; {}",

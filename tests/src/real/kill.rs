@@ -84,6 +84,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
+
         findings.extend(found);
         if rounds > KILLS_PER_LIFE {
             println!(
@@ -96,6 +97,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
             break;
         }
     }
+
     let Done {
         mut starts,
         while_starting,
@@ -105,6 +107,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
         grants,
     } = done;
     starts.sort_unstable();
+
     println!(
         "kill {engine}: {} kills ({while_starting} more while it started, {holders} of the holder), {acknowledged} acknowledged, \
          {revocations} of them revocations, {grants} grants; start after a kill: median {:?}, slowest {:?}; findings: {}",
@@ -113,11 +116,13 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
         starts.last().copied().unwrap_or_default(),
         findings.len()
     );
+
     if revocations == 0 && rounds > 20 {
         findings.push(format!(
             "kill {engine}: no revocation was acknowledged, so that nothing was tested"
         ));
     }
+
     // A node that is killed within its takeover has not noted it, and waits as it would for a
     // stranger.
     let started_within =
@@ -185,9 +190,11 @@ fn live(
                     &stop,
                 )
             });
+
             while acknowledged(&oracle) < warm && !calls.is_finished() {
                 thread::sleep(Duration::from_millis(5));
             }
+
             thread::sleep(pause);
             alice.kill();
             let faults = calls.join().expect("the workload does not panic");
@@ -199,6 +206,7 @@ fn live(
             );
         });
         findings.extend(spoke_of_a_panic(&alice).map(|what| at(round, &what)));
+
         if now.one_in(8) {
             done.while_starting += 1;
             // The kill falls anywhere in a start, however long one takes here.
@@ -209,17 +217,20 @@ fn live(
                 .unwrap_or(Duration::from_millis(60));
             alice.start_and_kill(start * now.below(1_000) as u32 / 1_000);
         }
+
         if now.one_in(10) {
             done.holders += 1;
             shop.kill();
             findings.extend(spoke_of_a_panic(&shop).map(|what| at(round, &what)));
             findings.extend(begin(&mut shop).err().map(|what| at(round, &what)));
         }
+
         let began = Instant::now();
         if let Err(what) = begin(&mut alice) {
             findings.push(at(round, &what));
             break;
         }
+
         done.starts.push(began.elapsed());
         let all = round % LOOK_EVERY == LOOK_EVERY - 1 || round + 1 == end;
         let mut oracle = oracle.lock().unwrap_or_else(PoisonError::into_inner);
@@ -229,6 +240,7 @@ fn live(
                 .iter()
                 .map(|what| at(round, what)),
         );
+
         if all {
             let level = oracle.compare_holder(&shop.api(), &names.inviters, LEVEL_WITHIN);
             findings.extend(level.iter().map(|what| at(round, what)));
@@ -239,10 +251,12 @@ fn live(
                     .map(|what| at(round, &what)),
             );
         }
+
         if findings.len() > 20 {
             break;
         }
     }
+
     let oracle = oracle.lock().unwrap_or_else(PoisonError::into_inner);
     done.acknowledged += oracle.acknowledged;
     done.revocations += oracle.revocations;
@@ -314,6 +328,7 @@ pub fn verified(api: &Api) -> Result<(), String> {
     if seen["ok"] != true {
         return Err(format!("the logs do not verify: {}", seen["gaps"]));
     }
+
     let peers = api
         .get("/v1/peers", &[])
         .map_err(|fault| format!("peers: {fault:?}"))?;

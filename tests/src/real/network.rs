@@ -48,6 +48,7 @@ pub fn run(plan: &Plan) -> Findings {
             .note(Extent::Whole, "it takes root, ip and nft");
         return Findings::new();
     }
+
     let engine = plan.engines.first().map_or("sled", String::as_str);
     let mut findings = Findings::new();
     let Some(lab) = Lab::made(&["a", "b", "c"]) else {
@@ -55,6 +56,7 @@ pub fn run(plan: &Plan) -> Findings {
             .note(Extent::Whole, "namespaces can't be made");
         return findings;
     };
+
     type Story = fn(&Plan, &str, &Lab) -> Findings;
     let stories: [(&str, Story); 4] = [
         ("loss", loss),
@@ -67,6 +69,7 @@ pub fn run(plan: &Plan) -> Findings {
         let found = story(plan, engine, &lab);
         findings.extend(found.into_iter().map(|what| format!("{name}: {what}")));
     }
+
     drop(lab);
     match Lab::delayed(&["a", "b"], DELAY_MS, JITTER_MS) {
         Some(lab) => findings.extend(
@@ -106,6 +109,7 @@ impl Lab {
         let mut done = ip(&format!("netns add {bridge}"))
             && ip(&format!("-n {bridge} link add br0 type bridge"));
         done &= ip(&format!("-n {bridge} link set br0 up"));
+
         for (number, name) in lab.names.iter().enumerate() {
             done &= ip(&format!("netns add {name}"))
                 && ip(&format!(
@@ -128,6 +132,7 @@ impl Lab {
         if !has_program("python3") || !Path::new("/dev/net/tun").exists() {
             return None;
         }
+
         let prefix = format!("allod{}-slow", std::process::id());
         let names: Vec<String> = hosts
             .iter()
@@ -138,6 +143,7 @@ impl Lab {
             bridge: format!("{prefix}-net"),
             slow: None,
         };
+
         if !lab
             .names
             .iter()
@@ -145,6 +151,7 @@ impl Lab {
         {
             return None;
         }
+
         let mut slow = Command::new("python3");
         slow.args([
             "-c",
@@ -163,6 +170,7 @@ impl Lab {
         std::io::BufRead::read_line(&mut out, &mut said).ok()?;
         let input = child.stdin.take()?;
         lab.slow = Some((child, input));
+
         let up = |(number, name): (usize, &String)| {
             ip(&format!("-n {name} link set lo up"))
                 && ip(&format!(
@@ -219,6 +227,7 @@ impl Lab {
             );
             return None;
         }
+
         let file = dir.join("wire.pcap");
         let mut tcpdump = Command::new("ip");
         tcpdump.args([
@@ -236,10 +245,12 @@ impl Lab {
             "-w",
         ]);
         let mut child = tcpdump.arg(&file).stderr(Stdio::piped()).spawn().ok()?;
+
         // It prints a line when it starts listening, and its counts when it ends.
         let mut said = std::io::BufReader::new(child.stderr.take()?);
         let mut line = String::new();
         std::io::BufRead::read_line(&mut said, &mut line).ok()?;
+
         // Bridges show broadcasts and what is meant for them; so the canary of the test is one.
         let seen = Command::new("ip")
             .args(["netns", "exec", &self.names[0], "bash", "-c"])
@@ -305,6 +316,7 @@ impl Capture {
                 wire.len()
             ));
         }
+
         let hex: String = CANARY.bytes().map(|byte| format!("{byte:02x}")).collect();
         let wide: Vec<u8> = CANARY.encode_utf16().flat_map(u16::to_le_bytes).collect();
         for (how, needle) in [
@@ -316,6 +328,7 @@ impl Capture {
                 findings.push(format!("a value is on the wire, {how}"));
             }
         }
+
         // Base64 has three alignments. The letters that depend on neighbouring bytes are left out.
         for skip in 0..3 {
             let inner =
@@ -324,6 +337,7 @@ impl Capture {
                 findings.push("a value is on the wire, in Base64".to_owned());
             }
         }
+
         println!("network: {} KiB of wire searched", wire.len() >> 10);
         findings
     }
@@ -416,6 +430,7 @@ impl World {
             findings.extend(once(&node.api()).err());
             findings.extend(spoke_of_a_panic(node));
         }
+
         for node in [&mut self.alice, &mut self.shop] {
             findings.extend(
                 node.stop()
@@ -444,11 +459,13 @@ fn once(api: &Api) -> Result<(), String> {
                 return Err(format!("entry {number} of {log} is there twice"));
             }
         }
+
         after = page["next"].as_str().map(str::to_owned);
         if after.is_none() {
             break;
         }
     }
+
     let logs: BTreeSet<_> = seen.iter().map(|(log, _)| log.clone()).collect();
     for log in logs {
         let numbers: Vec<_> = seen
@@ -479,6 +496,7 @@ fn loss(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     };
     let mut findings = world.work(plan, lasts(plan, 6, 60), || (0..2).for_each(lose));
     let under = Instant::now();
+
     // A change still gets through, while packets go on being lost.
     findings.extend(delivers(&world, Duration::from_secs(60)).err());
     println!(
@@ -502,6 +520,7 @@ fn delivers(world: &World, within: Duration) -> Result<(), String> {
         .fresh(60);
     let failed = |fault| format!("{fault:?}");
     workload::set(&api, path, content, &world.oracle).map_err(failed)?;
+
     if !world
         .oracle
         .lock()
@@ -510,6 +529,7 @@ fn delivers(world: &World, within: Duration) -> Result<(), String> {
     {
         workload::grant(&api, &world.names.acceptors, path, &world.oracle).map_err(failed)?;
     }
+
     let until = Instant::now() + within;
     while read(&world.shop.api(), path, Some(&world.names.inviters))
         .ok()

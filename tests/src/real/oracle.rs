@@ -32,6 +32,7 @@ impl Content {
         let Self::Text { number, bytes } = self else {
             return None;
         };
+
         let mut text = format!("{path}#{number}#");
         let mut letter = number;
         while text.len() < bytes {
@@ -40,6 +41,7 @@ impl Content {
                 .wrapping_add(0x1405_7B7E_F767_814F);
             text.push((b'a' + u8::try_from((letter >> 40) % 26).expect("a letter")) as char);
         }
+
         text.truncate(bytes);
         Some(text)
     }
@@ -220,6 +222,7 @@ impl Oracle {
                 adopt(path, api, &mut self.grants).unwrap_or_else(|finding| findings.push(finding));
             }
         }
+
         // Looking up one grant by its id scans all of them.
         let listed = if all {
             states(api)
@@ -260,6 +263,7 @@ impl Oracle {
                 if holds {
                     break;
                 }
+
                 if Instant::now() > until {
                     let seen = shown(&seen.map(|text| text.unwrap_or_default()));
                     let lent: Vec<_> = self
@@ -309,6 +313,7 @@ impl Field {
         if text == self.acknowledged.text(path) {
             return Ok(());
         }
+
         let seen = text.map_or("nothing".to_owned(), |text| start(&text));
         Err(format!(
             "{path}: {:?} was acknowledged, and {seen} is read",
@@ -326,6 +331,7 @@ fn states(api: &Api) -> Result<BTreeMap<String, String>, String> {
         if !after.is_empty() {
             query.push(("after", &after));
         }
+
         let page = api
             .get("/v1/grants", &query)
             .map_err(|fault| format!("the grants can't be listed: {fault:?}"))?;

@@ -33,6 +33,7 @@ pub fn pair(inviter: &Node, acceptor: &Node) -> Result<Pair, Fault> {
     if seen["words"] != accepted["words"] {
         return Err(Fault::Gone("the words differ".to_owned()));
     }
+
     inviter.post(
         &format!("/v1/pairings/{id}/confirm"),
         &json!({ "same": true }),

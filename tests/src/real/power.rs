@@ -41,6 +41,7 @@ pub fn run(plan: &Plan) -> Findings {
             .note(Extent::Whole, "it takes root and mkfs.ext4");
         return Findings::new();
     }
+
     let rounds = plan.rounds(6, 60);
     let mut findings: Findings = plan
         .engines
@@ -68,6 +69,7 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
                 .note(Extent::Whole, "an image can't be mounted");
             return findings;
         };
+
         let rng = TestRng::seeded(plan.seed).split(1_000 + lives);
         for cut in 0..CUTS_PER_LIFE.min(rounds - done) {
             let sizes = [Sizes::Steps, Sizes::Large, Sizes::Usual][cut % 3];
@@ -84,11 +86,13 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
                 break;
             }
         }
+
         let oracle = life.oracle.lock().unwrap_or_else(PoisonError::into_inner);
         acknowledged += oracle.acknowledged;
         revocations += oracle.revocations;
         lives += 1;
     }
+
     println!(
         "power {engine}: {done} cuts in {lives} lives, {acknowledged} acknowledged, {revocations} of them revocations; findings: {}",
         findings.len()
@@ -109,6 +113,7 @@ fn control(plan: &Plan) -> Findings {
         "-e",
         "trace=fsync,fdatasync",
     ];
+
     let lies: Vec<String> = lies
         .into_iter()
         .chain(["-e", "inject=fsync,fdatasync:retval=0"])
@@ -129,6 +134,7 @@ fn control(plan: &Plan) -> Findings {
             .into_iter()
             .next()
         });
+
         match caught {
             Some(what) => println!(
                 "power {engine}, control: a lying fsync is seen after {tries} cuts: {what}"
@@ -183,6 +189,7 @@ impl Life {
         if let Err(what) = begin(&mut self.alice) {
             return vec![what];
         }
+
         let pause = Duration::from_millis(30 + rng.split(7).below(700));
         let stop = AtomicBool::new(false);
         let api = self.alice.api();
@@ -206,6 +213,7 @@ impl Life {
             findings.push(what);
             return findings;
         }
+
         let mut oracle = self.oracle.lock().unwrap_or_else(PoisonError::into_inner);
         findings.extend(oracle.compare(&self.alice.api(), true));
         findings.extend(verified(&self.alice.api()).err());
@@ -213,6 +221,7 @@ impl Life {
             findings.extend(oracle.compare_holder(&self.shop.api(), &self.inviters, LEVEL_WITHIN));
             findings.extend(verified(&self.shop.api()).err());
         }
+
         drop(oracle);
         findings.extend(
             self.alice
@@ -294,6 +303,7 @@ fn shut_down(mount: &Path) -> io::Result<()> {
             &raw const no_log_flush,
         )
     };
+
     if done == 0 {
         Ok(())
     } else {

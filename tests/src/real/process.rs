@@ -223,6 +223,7 @@ impl Node {
         if !self.under.is_empty() {
             command.arg(exe);
         }
+
         command
             .arg("--home")
             .arg(&self.home)
@@ -231,6 +232,7 @@ impl Node {
         for address in &self.listen {
             command.args(["--listen", address]);
         }
+
         command.envs(self.environment.iter().map(|(name, value)| (name, value)));
         command
             .stdin(Stdio::null())
@@ -251,6 +253,7 @@ impl Node {
         let mut child = command.spawn().expect("the binary starts");
         let out = child.stdout.take().expect("stdout is a pipe");
         let (told, first) = mpsc::channel();
+
         thread::spawn(move || {
             let mut lines = BufReader::new(out).lines();
             let _ = told.send(lines.next().and_then(Result::ok));
@@ -335,6 +338,7 @@ impl Node {
         if self.child.is_none() {
             return Ok(());
         }
+
         self.signal(libc::SIGTERM);
         match self.wait(STOPPED_WITHIN) {
             Some(Ended { exit: Some(0), .. }) => Ok(()),
@@ -384,6 +388,7 @@ pub fn processor_time(process: u32) -> Option<f64> {
         tv_sec: 0,
         tv_nsec: 0,
     };
+
     // SAFETY: each call writes only to the local variable that it is given.
     let is_read = unsafe {
         libc::clock_getcpuclockid(process, &mut clock) == 0
@@ -421,6 +426,7 @@ impl Ended {
                 ));
             }
         };
+
         if let Some(word) = [
             "panicked",
             "a step of this program failed",
@@ -431,6 +437,7 @@ impl Ended {
         {
             return Err(format!("it says \"{word}\": {}", tail(&self.said)));
         }
+
         let object = self
             .said
             .lines()

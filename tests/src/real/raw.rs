@@ -95,6 +95,7 @@ impl rr::Codec for AnyCodec {
                     .fetch_add(1, std::sync::atomic::Ordering::Relaxed);
             }
         }
+
         if written.hold {
             std::future::pending().await
         } else {
@@ -171,6 +172,7 @@ impl Raw {
             dial(&mut swarm);
             let mut again = tokio::time::interval(Duration::from_millis(250));
             again.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+
             loop {
                 tokio::select! {
                     event = swarm.select_next_some() => match event {
@@ -287,6 +289,7 @@ impl Asker {
             Speaks::Session => attacker.session.send_request(&self.node, written),
             Speaks::Mesh => attacker.mesh.send_request(&self.node, written),
         };
+
         let heard = tokio::time::timeout(within, async {
             loop {
                 match self.swarm.select_next_some().await {
@@ -369,6 +372,7 @@ impl Transport for From {
         else {
             return Err(TransportError::MultiaddrNotSupported(address));
         };
+
         let from = self.0;
         Ok(Box::pin(async move {
             let stream = connect_from(from, (host, port).into()).await?;
@@ -397,6 +401,7 @@ fn swarm(score: &Arc<Score>, from: Ipv4Addr) -> Swarm<Attacker> {
         )
     };
     let long = rr::Config::default().with_request_timeout(Duration::from_secs(3_600));
+
     // The node ignores gossip from a peer that does not accept its own.
     let meshsub = [(StreamProtocol::new("/meshsub/1.1.0"), ProtocolSupport::Full)];
     SwarmBuilder::with_new_identity()

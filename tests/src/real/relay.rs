@@ -160,6 +160,7 @@ impl<'a> Story<'a> {
         let oracle = Mutex::default();
         let findings = Findings::new();
         let ports = [alice_port, shop_port];
+
         Ok(Self {
             plan,
             engine,
@@ -214,6 +215,7 @@ impl<'a> Story<'a> {
             stop.store(true, Relaxed);
             calls.join().expect("the workload does not panic")
         });
+
         self.findings.extend(
             faults.iter().map(|fault| {
                 dishonest(fault).unwrap_or_else(|| format!("a call failed: {fault:?}"))
@@ -239,6 +241,7 @@ impl<'a> Story<'a> {
             over.store(true, Relaxed);
             found
         });
+
         self.findings
             .extend(found.into_iter().map(|what| format!("{when}: {what}")));
         println!(
@@ -270,6 +273,7 @@ impl<'a> Story<'a> {
             .map(|port| format!("/ip4/{BEHIND}/tcp/{port}"))
             .to_vec();
         let each = self.frames().div_ceil(2 * REPEATERS);
+
         let repeat = |seed: u64| {
             let rng = TestRng::seeded(self.plan.seed).split(seed);
             let behind = behind.clone();
@@ -289,6 +293,7 @@ impl<'a> Story<'a> {
         self.work(3, Duration::from_secs(1), at_work);
         self.level("while frames were said again");
         self.nothing_changes("frames said again", at_rest);
+
         println!(
             "{name}: {} frames said again over {} connections in {:.0} s: {} refused, {} answered, {} of them hellos",
             seen.replayed.load(Relaxed),
@@ -323,6 +328,7 @@ impl<'a> Story<'a> {
             Ok(wire) => wire,
             Err(error) => return self.findings.push(format!("no forwarder: {error}")),
         };
+
         // Only now: between the two, the nodes would find each other without us.
         let middles = std::mem::take(&mut self.middles);
         self.runtime.block_on(async {
@@ -333,6 +339,7 @@ impl<'a> Story<'a> {
         self.work(5, self.seconds(2, 20), || {});
         self.level("bytes passed on");
         tapped.changes.store(true, Relaxed);
+
         // Pieces are changed at random, and a busy machine passes few of them.
         self.work(6, self.seconds(5, 120), || {
             let began = Instant::now();
@@ -350,6 +357,7 @@ impl<'a> Story<'a> {
             tapped.cut.load(Relaxed)
         );
         let each = self.pieces().div_ceil(2 * REPEATERS);
+
         let play = |seed: u64| {
             let rng = TestRng::seeded(self.plan.seed).split(seed);
             let tapped = Arc::clone(&tapped);
@@ -368,6 +376,7 @@ impl<'a> Story<'a> {
         self.work(7, Duration::from_secs(1), at_work);
         self.level("while bytes were played back");
         self.nothing_changes("bytes played back", at_rest);
+
         println!(
             "{name}: {} pieces played back over {} connections in {:.0} s",
             tapped.played.load(Relaxed),
@@ -393,6 +402,7 @@ impl<'a> Story<'a> {
                 settled(&self.shop.api(), false),
             ]
         };
+
         // What was written last is still on its way.
         let until = Instant::now() + SETTLED_WITHIN;
         let mut before = picture();
@@ -402,6 +412,7 @@ impl<'a> Story<'a> {
             if now == before {
                 break;
             }
+
             before = now;
             if Instant::now() > until {
                 return self.findings.push(format!(
@@ -409,6 +420,7 @@ impl<'a> Story<'a> {
                 ));
             }
         }
+
         beside();
         let after = picture();
         for (before, after) in before
@@ -423,6 +435,7 @@ impl<'a> Story<'a> {
             self.findings
                 .push(format!("{what} changed something: {line:?}"));
         }
+
         self.findings
             .extend(said_by_the_shop(&self.alice.api(), &self.shop.api()).err());
     }
@@ -438,10 +451,12 @@ impl<'a> Story<'a> {
             most[0] >> 20,
             most[1] >> 20
         );
+
         if oracle.revocations == 0 {
             self.findings
                 .push("no revocation was acknowledged, so that nothing was tested".to_owned());
         }
+
         self.findings
             .extend(oracle.compare(&self.alice.api(), true));
         drop(oracle);
@@ -451,6 +466,7 @@ impl<'a> Story<'a> {
                 .filter(|most| **most > RSS_MAX_BYTES)
                 .map(|most| format!("{most} bytes resident")),
         );
+
         for node in [&mut self.alice, &mut self.shop] {
             self.findings.extend(verified(&node.api()).err());
             let peers = node.api().get("/v1/peers", &[]).unwrap_or_default();
@@ -458,6 +474,7 @@ impl<'a> Story<'a> {
                 self.findings
                     .push(format!("{} has {} peers", node.name, items(&peers).len()));
             }
+
             self.findings.extend(spoke_of_a_panic(node));
             self.findings.extend(
                 node.stop()
@@ -513,6 +530,7 @@ fn settled(api: &Api, person: bool) -> String {
         .iter()
         .map(|(grant, state)| format!("{grant} {state}"))
         .collect();
+
     format!(
         "{} records, {} fields\n{peers:?}\n{} grants\n{}",
         status["records"],
@@ -608,6 +626,7 @@ impl Heads {
             }
             findings
         });
+
         Self {
             stop,
             thread: Some(thread),

@@ -116,6 +116,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         .build();
     let runtime = runtime.expect("a runtime can be made");
     let mut findings = Findings::new();
+
     // A thief who is gone is waited for, half a minute.
     let rounds = if plan.form == Form::Soak {
         &ROUNDS[..]
@@ -130,6 +131,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
                 .map(|what| format!("scanners {engine}, round {round}: {what}")),
         );
     }
+
     for node in [&mut alice, &mut shop] {
         findings.extend(verified(&node.api()).err());
         findings.extend(spoke_of_a_panic(node));
@@ -170,6 +172,7 @@ fn race(
     let address = format!("/ip4/127.0.0.1/tcp/{}", shop.port());
     let began = Instant::now();
     let told = Arc::new(Told::default());
+
     let accepted = thread::scope(|scope| {
         let meant = scope.spawn(|| {
             if first != First::Meant {
@@ -179,9 +182,11 @@ fn race(
             let request = json!({ "text": text, "name": format!("shop {first:?}") });
             alice.api().post("/v1/accept", &request).unwrap_or_default()
         });
+
         if first == First::Meant {
             thread::sleep(AHEAD);
         }
+
         runtime.block_on(everybody(
             &text,
             &address,
@@ -192,6 +197,7 @@ fn race(
         meant.join().expect("a call does not panic")
     });
     let took = began.elapsed();
+
     // Only a scanner that got through has words to compare.
     let met = accepted["words"]
         .as_array()
@@ -210,18 +216,21 @@ fn race(
         took.as_secs_f64(),
         watch.most() >> 20
     );
+
     if begun > 1 {
         findings.push(format!("{begun} began with one invitation"));
     }
     if begun == 0 {
         findings.push("nobody began at all, so that nothing was tested".to_owned());
     }
+
     let used = told.used.load(Relaxed);
     if tried < used {
         findings.push(format!(
             "{used} were told that it was used, and the owner of {tried}"
         ));
     }
+
     if told.never.load(Relaxed) > 0 {
         findings.push(format!(
             "{} were never served in {CROWD_DEADLINE:?}",
@@ -231,14 +240,17 @@ fn race(
     if watch.most() > RSS_MAX_BYTES {
         findings.push(format!("{} MiB resident", watch.most() >> 20));
     }
+
     // Two persons compare words, if it was the right one.
     if met {
         findings.extend(compare(shop, alice, &id, &accepted).err());
     }
+
     let after = peers(&shop.api());
     if after > before + usize::from(met) {
         findings.push(format!("{before} peers became {after}"));
     }
+
     // The invitation stays used after a restart.
     for restarted in [false, true] {
         if restarted {
@@ -277,6 +289,7 @@ fn compare(shop: &Node, alice: &Node, id: &str, accepted: &Value) -> Result<(), 
     if shown["words"] != accepted["words"] {
         return Err("the words differ".to_owned());
     }
+
     for (node, id) in [(shop, id), (alice, theirs)] {
         node.api()
             .post(
@@ -285,6 +298,7 @@ fn compare(shop: &Node, alice: &Node, id: &str, accepted: &Value) -> Result<(), 
             )
             .map_err(failed)?;
     }
+
     let seen = alice
         .api()
         .get(&format!("/v1/pairings/{theirs}"), &[("seen", "waiting")])
@@ -344,6 +358,7 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
                                 {
                                     told.fourth.fetch_add(1, Relaxed);
                                 }
+
                                 let declined = PairRequest::Declined { attempt }.encode();
                                 let _ = asker.ask(Speaks::Pair, &declined, ANSWER_DEADLINE).await;
                             }
@@ -360,6 +375,7 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
                 Heard::Gone => {}
             }
         }
+
         tokio::time::sleep(Duration::from_millis(wait)).await;
         wait = (wait * 2).min(2_000);
     }

@@ -52,6 +52,7 @@ fn forms() -> Vec<Vec<u8>> {
         hex.to_uppercase().into_bytes(),
         wide,
     ];
+
     for shift in 0..3usize {
         let shifted = base64(&[&vec![0; shift], plain].concat());
         // Letters that depend on what stands before or behind are left out.
@@ -77,6 +78,7 @@ fn the_scan_finds_the_word_in_each_of_its_forms() {
     for bytes in [text.clone().into_bytes(), wide, hex.into_bytes()] {
         assert_eq!(hits(&bytes), 1);
     }
+
     for before in 0..3 {
         assert_eq!(
             hits(base64(format!("{}{CANARY}-17", "x".repeat(before)).as_bytes()).as_bytes()),
@@ -98,6 +100,7 @@ fn listen(ports: &[u16], into: &Path) -> std::process::Child {
         .stderr(Stdio::null())
         .spawn()
         .expect("this test needs tcpdump");
+
     allod_harness::until("tcpdump listens", 60, || {
         assert!(
             child.try_wait().expect("a child can be asked").is_none(),
@@ -131,6 +134,7 @@ fn live(two: &Two) {
             ),
         });
     }
+
     // A record holds so many fields at most; none of these comes near.
     two.set(&items);
     let literal = format!("thing/2/{CANARY}-field-2");
@@ -151,6 +155,7 @@ fn live(two: &Two) {
         &renamed,
     )
     .expect("another name");
+
     // What is refused is logged too.
     assert!(
         ana.get(
@@ -169,6 +174,7 @@ fn live(two: &Two) {
         )
         .is_err()
     );
+
     ana.post("/v1/remove", &json!({ "path": "contact/me/field9" }))
         .expect("a removal");
     ana.post(&format!("/v1/grants/{grant}/revoke"), &json!({}))
@@ -201,6 +207,7 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
                     &fs::read(format!("/proc/{process}/{name}")).expect("proc reads"),
                 );
             }
+
             let limits = fs::read_to_string(format!("/proc/{process}/limits")).expect("proc reads");
             let core = limits
                 .lines()
@@ -211,11 +218,13 @@ fn a_thousand_canaries_stand_in_no_file_frame_log_argument_or_variable() {
                 .filter(|word| word.parse::<u64>().is_ok())
                 .collect();
             assert_eq!(numbers, ["0", "0"], "a core would be written: {core}");
+
             let files = canary::files(&node.home);
             assert!(
                 files.iter().any(|(path, _)| path.ends_with("vault")),
                 "{engine}: no vault among the files"
             );
+
             for (file, bytes) in files {
                 scan(&format!("{} of a running node", file.display()), &bytes);
             }
@@ -283,6 +292,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
         is_root() && can_change_user,
         "this test needs root and setpriv"
     );
+
     let place = tempfile::tempdir().expect("a directory");
     fs::set_permissions(place.path(), fs::Permissions::from_mode(0o755))
         .expect("a mode can be set");
@@ -297,6 +307,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
     {
         chown(path, Some(OWNER), Some(OWNER)).expect("root may");
     }
+
     let owner = format!("--reuid={OWNER}");
     node.under = vec![
         "setpriv".into(),
@@ -307,6 +318,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
     ];
     node.must_start();
     let process = node.process().expect("it runs");
+
     for name in ["environ", "mem", "maps"] {
         let uid = fs::metadata(format!("/proc/{process}/{name}"))
             .expect("proc is there")
@@ -316,6 +328,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
             "/proc/PID/{name} belongs to the user: the process is dumpable"
         );
     }
+
     let paths = [
         home.join("vault"),
         home.join("store/db"),
@@ -333,17 +346,20 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
             "{path}: {said}"
         );
     }
+
     // The owner itself may not read it either: that is what not dumpable means.
     let own = as_user(OWNER, &["head", "-c", "1", &format!("/proc/{process}/mem")])
         .output()
         .expect("head runs");
     assert!(!own.status.success());
+
     let socket = home.join("control.sock");
     assert_eq!(
         fs::metadata(&socket).expect("a socket").mode() & 0o777,
         0o600
     );
     assert_eq!(fs::metadata(&home).expect("a home").mode() & 0o777, 0o700);
+
     // Root passes any mode, and is not the owner.
     let refused = node
         .api()
@@ -361,6 +377,7 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
         ],
     );
     let mut by_owner = by_owner;
+
     if let Ok(told) = by_owner.output() {
         assert!(
             String::from_utf8_lossy(&told.stdout).contains("version"),

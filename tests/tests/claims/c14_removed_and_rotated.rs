@@ -112,6 +112,7 @@ fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
         world.set(alice, &format!("{record}/{name}"), &value);
     }
     assert!((4..=8).contains(&world.rows(alice, Table::RecordPacks)));
+
     let before = world.nodes[alice.0].vault();
     for (number, record) in records.iter().enumerate().skip(4) {
         let [name, _] = canaries(number);
@@ -124,6 +125,7 @@ fn so_it_is_with_values_and_names_that_shared_their_packs_with_others() {
             },
         );
     }
+
     world.settle();
     let mut loot = world.stolen_disk_with_old_bytes(alice);
     let known = |loot: &Loot| {
@@ -148,6 +150,7 @@ fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     for (path, text) in [("city", "CANARY-removed!"), ("name", "CANARY-kept!")] {
         world.set(alice, &format!("contact/me/{path}"), text);
     }
+
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     world.revoke(alice, &grant);
@@ -155,6 +158,7 @@ fn so_it_is_with_a_value_that_was_lent_and_taken_back_before() {
     assert!(
         plunder(&world.stolen_disk_with_old_bytes(alice), Search::Keys).knows("CANARY-removed!")
     );
+
     world.remove(alice, "contact/me/city");
     world.settle();
     let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
@@ -172,11 +176,13 @@ fn so_it_is_with_the_id_of_a_record_that_was_lent_and_nothing_else_of_it() {
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
         world.set(alice, path, "Paris");
     }
+
     world.grant(alice, shop, ["contact/*/id"]);
     world.settle();
     assert!(
         plunder(&world.stolen_disk_with_old_bytes(alice), Search::Keys).knows("CANARY-removed")
     );
+
     world.remove(alice, "contact/CANARY-removed");
     world.settle();
     let spoils = plunder(&world.stolen_disk_with_old_bytes(alice), Search::Everything);
@@ -194,6 +200,7 @@ fn so_it_is_with_the_id_of_a_record_whose_follower_was_away() {
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
         world.set(alice, path, "Paris");
     }
+
     world.grant(alice, shop, ["contact/*/city"]);
     world.settle();
     world.stop(shop);
@@ -216,6 +223,7 @@ fn so_it_is_where_the_grant_was_taken_back_before_its_follower_was_there_again()
     for path in ["contact/CANARY-removed/city", "contact/CANARY-kept/city"] {
         world.set(alice, path, "Paris");
     }
+
     let grant = world.grant(alice, shop, ["contact/*/city"]);
     world.settle();
     world.stop(shop);
@@ -243,6 +251,7 @@ fn what_a_holder_was_told_to_drop_is_gone_from_its_old_bytes_too() {
     assert!(
         plunder(&world.stolen_disk_with_old_bytes(shop), Search::Keys).knows("CANARY-removed!")
     );
+
     world.remove(alice, "contact/me/city");
     world.settle();
     let spoils = plunder(&world.stolen_disk_with_old_bytes(shop), Search::Everything);
@@ -267,6 +276,7 @@ fn home_at_rest(node: &mut Node) -> (Loot, Vec<Vec<u8>>) {
             std::thread::sleep(std::time::Duration::from_millis(300));
             return false;
         }
+
         found = Some((loot, files));
         true
     });

@@ -163,9 +163,11 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
                 &fs::read(format!("/proc/{}/{part}", member.process())).unwrap(),
             ));
         }
+
         let shown = ["status", "doctor", "status --json", "doctor --json"]
             .map(|line| member.types(line).to_string());
         assert!(!shown.concat().contains(PASSWORD), "{shown:?}");
+
         let (exit, said) = member.stop();
         assert!(exit == 0 && !said.is_empty(), "{exit}: {said}");
         found.extend(
@@ -217,6 +219,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         let join = world
             .nowhere("other")
             .types(&format!("store join {} --shard 0", company.files()));
+
         for refused in [join, shop.types("run"), shop.types("doctor")] {
             let said = refused.to_string();
             assert!(

@@ -39,6 +39,7 @@ fn each_picture_exists_is_shown_and_is_small() {
             None,
             "try: cargo xtask pictures"
         );
+
         for picture in taken {
             assert!(
                 fs::metadata(&picture).unwrap().len() <= PICTURE_MAX_BYTES,
@@ -57,6 +58,7 @@ fn each_label_that_a_page_quotes_is_in_the_catalogue_of_its_language() {
         let mut catalogues = files_in("node/messages/catalogues");
         catalogues.retain(|file| file.to_string_lossy().ends_with(&format!("{lang}.ftl")));
         let source = String::from_iter(catalogues.iter().map(|file| read(file)));
+
         // A label is a whole message, or the whole text of a link inside one.
         let messages = source
             .lines()

@@ -76,6 +76,7 @@ fn no_modules_import_each_other_in_a_circle() {
                 module_of
             },
         );
+
         let shortest = imports
             .keys()
             .filter_map(|module| circle(&imports, module))
@@ -100,6 +101,7 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
         path.first().copied().unwrap_or_default().to_owned()
     });
     imports.remove("");
+
     for (from, used) in &imports {
         for (to, import) in used
             .iter()
@@ -174,6 +176,7 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
     let mut code = Vec::new();
     let mut modules = Vec::new();
     let mut files = Vec::new();
+
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
@@ -203,12 +206,14 @@ fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mu
         read(file, &child, layer, imports);
         used.push(child);
     }
+
     for (start, _) in code
         .match_indices("crate::")
         .chain(code.match_indices("super::"))
     {
         used.extend(paths(module, &code[start..]));
     }
+
     for path in used.iter().filter(|path| layer(path) != layer(module)) {
         let import = format!("{} uses {}", file.display(), path.join("::"));
         imports
@@ -236,6 +241,7 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
         if !word.is_empty() && sign != ":" {
             found.push(path.clone());
         }
+
         match (sign, groups.last()) {
             (":", _) | (" " | "*", Some(_)) => {}
             ("{", _) => groups.push(path.clone()),

@@ -113,6 +113,7 @@ impl Assistant {
             params["_meta"] = json!({ "io.modelcontextprotocol/protocolVersion": NEW,
                 "io.modelcontextprotocol/clientCapabilities": {} });
         }
+
         self.calls += 1;
         self.server.type_in(&format!(
             "{}\n",
@@ -246,6 +247,7 @@ fn two_assistants_never_see_each_others_fields_also_after_a_lock_or_a_crash() {
         eve.call("give_back", json!({ "ask": max.ask(&[PHONE]) }))["code"],
         "not_found"
     );
+
     let interruptions: [fn(&mut Node); 2] = [|ana| drop(ana.does("lock")), Node::crash];
     for interrupt in interruptions {
         interrupt(&mut ana);
@@ -262,6 +264,7 @@ fn two_assistants_never_see_each_others_fields_also_after_a_lock_or_a_crash() {
         );
         assert!(!eve.call("lent", json!({})).to_string().contains(CITY));
     }
+
     ana.does("revoke Max --yes");
     assert_eq!(
         [max.read(CITY), eve.read(PHONE)],

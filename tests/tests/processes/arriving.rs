@@ -129,6 +129,7 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
         let page = visitor.get(screen).body;
         assert!(page.contains(said), "{screen}: {page}");
     }
+
     let thief = world.vendor("thief");
     for (inviter, status) in [(&thief, 400), (&shop, 303)] {
         let part = |name: &str, value: &str| {
@@ -146,6 +147,7 @@ fn the_page_tells_of_a_revocation_that_waits_and_finds_the_company_again() {
             status
         );
     }
+
     shop.awaits_refusal(CITY, "ana", "revoked");
     until("Today no longer tells of it", 30, || {
         !visitor.get("/").body.contains("hasn’t been told")
@@ -171,6 +173,7 @@ fn a_clock_that_ran_ahead_for_a_moment_ends_a_loan_on_both_sides() {
         access.contains("It can still read its copy") && !access.contains("No one gets"),
         "{access}"
     );
+
     shop.start();
     shop.awaits_refusal(CITY, "ana", "expired");
     until("she reads why it ended", 30, || {
@@ -192,6 +195,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
             .unwrap()
             .success()
     );
+
     copy.listen.clear();
     for node in [&mut ana, &mut copy] {
         node.start();
@@ -199,6 +203,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
             node.does("peers show shop")["online"] == true
         });
     }
+
     ana.does("set contact/me/city=Nice");
     until("the newer one is told", 30, || {
         says(&ana, "peers show shop").contains("a second computer")
@@ -211,6 +216,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
         access.contains("may still be able to read") && !access.contains("No one gets"),
         "{access}"
     );
+
     let today = Http::entering(copy.does("open")["url"].as_str().unwrap())
         .get("/")
         .body;
@@ -219,6 +225,7 @@ fn a_home_that_was_copied_and_runs_twice_is_told_so_on_both_copies() {
             && !today.contains("Nothing needs your attention"),
         "{today}"
     );
+
     // Taking back on the older one makes two histories, and the shop reads nothing any more.
     copy.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "forked");

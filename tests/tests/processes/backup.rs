@@ -165,16 +165,19 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     shop.stop();
     let back = put_back(&world, alice, &file, engine);
     assert_eq!(state_of(&back, "shop"), "restored");
+
     let refused = back.refused("resume shop --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
     let refused = back.refused("grant shop contact/me/email --purpose care --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (1, "conflict"));
+
     // What the shop lends may have been taken back since.
     let refused = back.reads("offer/one/price", "shop").unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (5, "lease_over"));
     let doctor = String::from_utf8(back.types("doctor --json").stdout).unwrap();
     assert!(doctor.contains("doctor-peers-restored"), "{doctor}");
     assert_eq!(back.items("grants --given")[0]["state"], "suspended");
+
     // Revoking works while the peer is offline.
     back.does(&format!("revoke {given} --yes"));
     shop.start();
@@ -201,6 +204,7 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     until("alice has paused", 60, || {
         alice.does("peers show shop")["doubts"][0]["id"] == "doubt-paused"
     });
+
     for line in ["doctor", "peers show shop", "doctor --lang fr"] {
         assert!(
             alice
@@ -213,6 +217,7 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     }
     assert_eq!(alice.refused("resume shop --backup --yes").code, "conflict");
     assert!(alice.tries("resume shop").is_err(), "nobody said yes");
+
     super::page::presses(&alice, "/", "/companies/shop/resume");
     back.awaits("contact/me/city", from, "Lyon");
     back.awaits("contact/me/email", from, "alice@example.org");
@@ -304,6 +309,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
             (&made["at"], Some("alice"))
         );
         assert_eq!(said["home"], back.home.display().to_string());
+
         for (name, expected) in [
             ("vault", 0o600),
             ("config.toml", 0o600),
@@ -316,10 +322,12 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
                 .mode();
             assert_eq!(mode & 0o777, expected, "{name}");
         }
+
         let refused = Outcome::of(&mut back.daemon_command(), b"")
             .json()
             .unwrap_err();
         assert_eq!(refused.exit, 6, "it opens by its own passphrase");
+
         back.run_with = vec!["--passphrase-file".to_owned(), second.display().to_string()];
         back.start();
         assert_eq!(records(&back), then);
@@ -327,6 +335,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         assert_eq!(back.does("status")["store"]["engine"], to.word());
         assert_eq!(back.items("peers").len(), 1);
         assert_eq!(back.does("log --verify")["ok"], true);
+
         // It is a home like any other: it can be written, backed up, and locked.
         back.does("set contact/me/city=Rennes");
         back.does(&format!(
@@ -335,6 +344,7 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         ));
         back.crash();
         assert_eq!(back.get("contact/me/city"), "Rennes");
+
         back.stop();
         let again = restored(&back, &file, &alice.phrase, to)
             .json()
@@ -360,6 +370,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
     let others = parts(&other);
     let count = starts.len() - 1;
     assert!(count >= 4, "{count} parts");
+
     let changed = |at: usize| {
         let mut file = whole.clone();
         file[at] ^= 0x10;
@@ -400,6 +411,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
     ];
     let nowhere = world.nowhere("nowhere");
     let file = place.join("case");
+
     for (case, bytes) in cases {
         fs::write(&file, bytes).unwrap();
         let refused = restored(&nowhere, &file, &alice.phrase, engine)
@@ -412,6 +424,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         );
         assert!(!nowhere.home.exists(), "{case}: something is left");
     }
+
     for (case, words, exit, code) in [
         ("whole", bob.phrase.as_str(), 6, "locked"),
         ("whole", "twelve words", 1, "invalid"),
@@ -428,6 +441,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         );
         assert!(!nowhere.home.exists(), "{case}: something is left");
     }
+
     fs::write(&file, b"ALLODVLT and more").unwrap();
     assert_eq!(
         restored(&nowhere, &file, &alice.phrase, engine)
@@ -436,6 +450,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
             .code,
         "invalid"
     );
+
     fs::set_permissions(&file, Permissions::from_mode(0o000)).unwrap();
     if File::open(&file).is_err() {
         assert_eq!(
@@ -446,6 +461,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
             "failed"
         );
     }
+
     // A directory that was there stays, with nothing in it; one with other things in it is not
     // touched.
     fs::create_dir(&nowhere.home).unwrap();
@@ -455,6 +471,7 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         7
     );
     assert_eq!(fs::read_dir(&nowhere.home).unwrap().count(), 0);
+
     fs::write(nowhere.home.join("thesis.tex"), "").unwrap();
     let refused = restored(&nowhere, &place.join("whole"), &alice.phrase, engine)
         .json()
@@ -479,6 +496,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
             .unwrap()
             .success()
     );
+
     let bytes = fs::read(&file).unwrap();
     let most = parts(&bytes)[3] + 10;
     let mut back = world.nowhere("back");
@@ -502,6 +520,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
             .unwrap()
             .1;
         assert_eq!(restoring.end().0, expected, "{signal}");
+
         drop(half);
         assert!(!back.home.join("vault").exists());
         let refused = Outcome::of(&mut back.daemon_command(), b"")
@@ -509,6 +528,7 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
             .unwrap_err();
         assert!(refused.message.contains("was interrupted"), "{refused:?}");
     }
+
     restored(&back, &file, &alice.phrase, engine).good();
     back.start();
     assert_eq!(records(&back), records(&alice));
@@ -534,6 +554,7 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
             alice.command(&arguments.iter().map(String::as_str).collect::<Vec<_>>())
         })
         .collect();
+
     let writer = thread::spawn(move || {
         for mut write in writes {
             Outcome::of(&mut write, b"").good();
@@ -547,6 +568,7 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
         alice.does(&format!("backup {}", file.display()));
     }
     assert!(!writer.is_finished(), "they went on meanwhile");
+
     writer.join().unwrap();
     let mut rounds = Vec::new();
     for (number, file) in files.iter().enumerate() {
@@ -563,6 +585,7 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
                     .map(|item| item["value"].as_str().unwrap().to_owned()),
             );
         }
+
         seen.dedup();
         assert_eq!(seen.len(), 1, "one round alone: {seen:?}");
         rounds.push(seen.remove(0).parse::<u32>().unwrap());
@@ -590,6 +613,7 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
             .good();
         canaries.extend([value, field, id]);
     }
+
     canaries.extend(["canarykind", "Canaryalice"].map(str::to_owned));
     canaries.extend(
         alice
@@ -606,6 +630,7 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
     let back = world.nowhere("back");
     restored(&back, &file, &alice.phrase, engine).good();
     assert_eq!(canary::found(&place, &canaries), Vec::<String>::new());
+
     // The settings name the node.
     fs::remove_file(back.home.join("config.toml")).unwrap();
     assert_eq!(canary::found(&back.home, &canaries), Vec::<String>::new());
@@ -618,6 +643,7 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     let place = world.place().join("backups");
     fs::create_dir(&place).unwrap();
     let file = place.join("alice.backup");
+
     // No larger file may be written than a part.
     let plain = alice.command(&["backup", &file.display().to_string(), "--json"]);
     let mut limited = Command::new("sh");
@@ -631,11 +657,13 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
         "{refused:?}"
     );
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
+
     let refused = alice.refused(&format!(
         "backup {}",
         place.join("no/alice.backup").display()
     ));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
+
     // A socket stands in for a device, and is no loss if the test overwrites it.
     let socket = world.place().join("socket");
     drop(std::os::unix::net::UnixListener::bind(&socket).unwrap());
@@ -646,12 +674,14 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
         }
     }
     assert_eq!(alice.refused("backup -").exit, 2);
+
     fs::write(&file, "something else").unwrap();
     assert_eq!(
         alice.refused(&format!("backup {}", file.display())).code,
         "already_exists"
     );
     assert_eq!(fs::read(&file).unwrap(), b"something else");
+
     alice.does(&format!("backup {} --force", file.display()));
     assert!(fs::read(&file).unwrap().starts_with(b"ALLODBAK"));
     assert_eq!(
@@ -674,6 +704,7 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
     restored(&back, &file, &alice.phrase, Engine::Sled).good();
     back.start();
     assert_eq!(back.get("contact/me/city"), "Paris");
+
     back.stop();
     // Nothing of the old passphrase is in a home that another one opens.
     let mut other = world.nowhere("other");
@@ -693,6 +724,7 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
             .exit,
         6
     );
+
     other.run_with = vec!["--passphrase-file".to_owned(), new.display().to_string()];
     other.start();
     assert_eq!(other.get("contact/me/city"), "Paris");
@@ -722,6 +754,7 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
     let mut first = [0; 15];
     dawdler.read_exact(&mut first).unwrap();
     assert_eq!(&first, b"HTTP/1.1 200 OK");
+
     alice.does("set contact/me/city=Lyon");
     assert_eq!(alice.get("contact/me/city"), "Lyon");
     let file = world.place().join("alice.backup");
@@ -730,6 +763,7 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
         refused.code, "conflict",
         "one at a time, each as large as the store: {refused:?}"
     );
+
     drop(dawdler);
     until("it is given up", 30, || {
         alice.tries(&format!("backup {}", file.display())).is_ok()
@@ -749,12 +783,14 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
         (6, "locked"),
         "no terminal and no file for the passphrase"
     );
+
     let refused = nowhere.refused(&format!("restore {} --no-passphrase", file.display()));
     assert_eq!(
         (refused.exit, refused.code.as_str()),
         (1, "invalid"),
         "no words"
     );
+
     let missing = world.place().join("missing");
     let refused = nowhere.refused(&format!(
         "restore {} --no-passphrase --phrase-file {}",
@@ -763,6 +799,7 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     ));
     assert_eq!(refused.exit, 4);
     assert!(!nowhere.home.exists());
+
     let said = nowhere
         .types_with(
             &format!("restore {} --no-passphrase", file.display()),

@@ -118,6 +118,7 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
             OTHER_ACCOUNT,
         )
         .factur_x();
+
         mail(
             seller,
             &format!("{}.example", seller.to_lowercase()),

@@ -125,6 +125,7 @@ fn the_screens_of_money_and_energy() {
         if browser.habits.french {
             super::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
         }
+
         browser.go(ana.does("open --print")["url"].as_str().unwrap());
         browser.look("today-quiet");
         for screen in [
@@ -161,6 +162,7 @@ fn main_job(habits: u8, code: Code, all_screens: bool) {
     if all_screens {
         visit.empty_screens();
     }
+
     visit.connect(code);
     visit.lend_a_part();
     visit.move_house();
@@ -214,6 +216,7 @@ impl Visit {
             self.see("/", "today-empty");
             browser.go("/first/details");
         }
+
         self.address(["12 rue Oberkampf", "75011", "Paris"]);
         browser.fill("#phone", "06 39 98 12 34");
         browser.fill("#email", "ana@example.org");
@@ -245,6 +248,7 @@ impl Visit {
             browser.run("return !!document.querySelector('[data-camera] button')"),
             browser.habits.scripts
         );
+
         let origin = browser
             .run("return location.origin")
             .as_str()
@@ -278,6 +282,7 @@ impl Visit {
                 browser.go(&format!("{origin}/connect"));
             }
         }
+
         browser.follow(if matches!(code, Code::Camera) {
             "[data-camera] button"
         } else {
@@ -387,6 +392,7 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
         "every user can read the browser's command line: {launched}"
     );
     assert_eq!(browser.run("return document.cookie"), "");
+
     // Even with the token.
     let (port, requests) = site(
         browser
@@ -401,6 +407,7 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
         browser.follow("button");
         browser.awaits("h1", "from its icon");
     }
+
     let requests: String = requests.try_iter().collect();
     assert!(
         requests.contains("other.localhost")
@@ -446,6 +453,7 @@ fn hostile_names(companies: usize) {
         browser.go(&format!("/{path}"));
         look(&path.replace('/', "-"));
     }
+
     browser.follow("[rel=next]");
     assert_eq!(browser.texts(".ledger li").len(), 50.min(companies - 50));
     for (name, part) in [

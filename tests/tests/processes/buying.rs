@@ -199,6 +199,7 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
             expected,
             "{form}: {today}"
         );
+
         let contracts = read(&mut page, "/contracts");
         let is_done = form == "stage=done";
         let said =

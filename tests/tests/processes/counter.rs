@@ -157,10 +157,12 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
         world.nowhere("greedy").types(&format!("{serve} 17")).exit,
         2
     );
+
     let mut market = world.nowhere("market").begins(&format!("{serve} 4"));
     market.next_json();
     shop.does(&format!("market add http://{address} --yes"));
     assert!(!shop.types("code add").good().said().contains("Phones"));
+
     until("the shop has stored the limit", 60, || {
         shop.stop();
         let stored = raw_store::open(&shop, Engine::Sled)
@@ -290,6 +292,7 @@ fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_ma
         retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status,
         400
     );
+
     let (_market, url) = market_of(&world, &shop);
     let code = shop.does("code add");
     assert_eq!(

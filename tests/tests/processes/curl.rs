@@ -17,10 +17,12 @@ fn curl_at_the_control_socket() {
             .args(arguments);
         Outcome::of(&mut command, b"").good().said()
     };
+
     let parsed = |text: String| -> Value {
         serde_json::from_str(&text).unwrap_or_else(|_| panic!("not JSON: {text}"))
     };
     assert_eq!(parsed(curl(&["http://allod/v1/status"]))["name"], "alice");
+
     let body = r#"{"items":[{"path":"contact/me/city","text":"Lyon"}]}"#;
     let set = parsed(curl(&[
         "-H",
@@ -29,10 +31,12 @@ fn curl_at_the_control_socket() {
         body,
         "http://allod/v1/set",
     ]));
+
     // Versions are counted for a record as a whole, and three of its fields were written before.
     assert_eq!(set["written"][0]["version"], 4, "{set}");
     let got = parsed(curl(&["http://allod/v1/fields?path=contact/me/city"]));
     assert_eq!(got["items"][0]["value"], "Lyon");
+
     let refused = parsed(curl(&["http://allod/v1/fields?path=contact/me/nothing"]));
     assert_eq!(refused["error"]["code"], "not_found", "{refused}");
     let code = curl(&[
@@ -43,6 +47,7 @@ fn curl_at_the_control_socket() {
         "http://allod/v1/fields?path=contact/me/nothing",
     ]);
     assert_eq!(code, "404");
+
     let document = parsed(curl(&["http://allod/v1/openapi.json"]));
     assert!(
         document["openapi"]
@@ -50,6 +55,7 @@ fn curl_at_the_control_socket() {
             .is_some_and(|version| version.starts_with("3.")),
         "{document}"
     );
+
     // Events come as server-sent events.
     let mut watching = std::process::Command::new("curl");
     watching

@@ -42,6 +42,7 @@ fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
     );
     let import = format!("import {orders} --kind purchase --about customer --yes");
     let first = shop.does(&import);
+
     let skipped: Vec<_> = first["skipped"]
         .as_array()
         .unwrap()
@@ -54,6 +55,7 @@ fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
             .message
             .contains("Their account is 10077")
     );
+
     invites(&shop, &ben, "--account 10042");
     assert_eq!(shop.does(&import)["new"], 1);
     let hers = accessed(&eve, &shop);
@@ -140,10 +142,12 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
         tab.get(&screen)
             .contains("name=\"chosen\" autocomplete=\"off\" value=\"\"")
     );
+
     for form in ["chosen=", "name=peer-10042"] {
         tab.post(&format!("{screen}/name"), form);
         assert_eq!(shop.refused(set).code, "not_found");
     }
+
     tab.post(&format!("{screen}/name"), "chosen=10042");
     shop.does(set);
     assert_eq!(shop.does("peers account 10042 K7")["account"], "K7");
@@ -190,6 +194,7 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
     let peer = allod_harness::eventually("she is a customer", 60, known);
     let tab = Tab::of(&shop);
     let path = format!("/customers/{}/number", peer["id"].as_str().unwrap());
+
     let listed: String = words
         .as_array()
         .unwrap()
@@ -203,6 +208,7 @@ fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared
     );
     assert_eq!(shop.refused("peers customer Ana 10042").code, "usage");
     assert!(shop.does("peers show Ana")["customer"].is_null());
+
     tab.post(&path, "number=10042&same=yes");
     assert_eq!(shop.does("peers show 10042")["id"], peer["id"]);
     assert!(shop.does("peers customer 10042 --remove")["customer"].is_null());

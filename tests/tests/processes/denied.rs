@@ -49,15 +49,18 @@ fn a_node_that_may_write_no_larger_file_says_so_and_loses_nothing(engine: Engine
         }
         assert!(kept < 200, "the limit was never met");
     };
+
     // sled also writes in the background, so the node may end while a request is still being sent.
     let says = ["couldn’t write", "stopped", "was lost"];
     assert!(
         says.iter().any(|words| refused.message.contains(words)),
         "{refused:?}"
     );
+
     let (exit, said) = alice.ended();
     assert_eq!(exit, 1, "{said}");
     assert!(said.contains("couldn’t be read or written"), "{said}");
+
     alice.inside.clear();
     alice.start();
     for each in 0..kept {
@@ -91,12 +94,14 @@ fn a_home_whose_phrase_nobody_saw_is_none() {
             said.starts_with("Your 24 words couldn’t be shown"),
             "{case}: {said}"
         );
+
         let refused = Outcome::of(&mut alice.daemon_command(), b"");
         assert!(
             refused.exit == 1 && refused.stderr.contains("was interrupted"),
             "{case}: {refused}"
         );
     }
+
     alice.init(&["--no-passphrase"]);
     alice.start();
     assert_eq!(alice.phrase.split(' ').count(), 24);
@@ -159,6 +164,7 @@ fn a_node_that_is_still_starting_ends_when_it_is_told_to() {
             .unwrap()
             .success()
     );
+
     alice.run_with = vec!["--passphrase-file".to_owned(), pipe.display().to_string()];
     alice.inside = heeding_signals();
     for (signal, expected) in [("TERM", 143), ("INT", 130), ("HUP", 129)] {
@@ -186,6 +192,7 @@ fn a_picture_that_never_comes_can_be_given_up_and_one_without_end_is_refused() {
             .unwrap()
             .success()
     );
+
     let mut accepting = alice.begins(&format!("accept --yes --image {}", pipe.display()));
     let _waited_for = File::options().write(true).open(&pipe).unwrap();
     accepting.signal("INT");
@@ -205,6 +212,7 @@ fn a_node_that_shall_outlive_its_terminal_does() {
     alice.daemon().signal("HUP");
     alice.does("status");
     assert_eq!(alice.stop().0, 0);
+
     alice.inside = heeding_signals();
     alice.start();
     alice.daemon().signal("HUP");
@@ -217,6 +225,7 @@ fn ctrl_c_where_a_passphrase_is_asked_for_ends_the_start_and_nothing_is_wrong_wi
     let (alice, _) = sealed_home(&world);
     let mut run = at_terminal(&alice, "run");
     run.prompt("assphrase");
+
     // Until the terminal changes its mode, the key is a signal that does not reach the node, so it
     // is typed repeatedly.
     until("it ends", 40, || {
@@ -280,6 +289,7 @@ fn sigterm_where_a_passphrase_is_asked_for_leaves_the_terminal_as_it_was() {
                 .unwrap()
                 .success()
         );
+
         asking.prompt("ended: 143");
         let said = asking.end().1.join("\n");
         for mode in ["echo", "icanon", "isig"] {

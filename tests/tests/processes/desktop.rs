@@ -64,6 +64,7 @@ fn a_first_visit_survives_a_closed_browser_and_begins_again_after_a_restart() {
     desktop.switch_off();
     let words = begin_first_visit(&desktop, "");
     assert!(words.len() == 24 && words != lost);
+
     end_first_visit(&desktop, &words);
     assert!(
         desktop
@@ -301,6 +302,7 @@ fn the_image_has_all_that_its_user_needs_to_make_a_home() {
         "0",
         "only root can enter the image as its user"
     );
+
     shell("mkdir root; tar -xf layer.tar -C root");
     let inside =
         "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
@@ -346,6 +348,7 @@ impl Session {
         let bus = session
             .bus
             .with_proxy("org.freedesktop.DBus", "/", Duration::from_secs(30));
+
         until("the keyring runs", 60, || {
             matches!(
                 bus.method_call(
@@ -356,6 +359,7 @@ impl Session {
                 Ok((true,))
             )
         });
+
         desktop
             .environment
             .push(("DBUS_SESSION_BUS_ADDRESS".to_owned(), address));
@@ -373,6 +377,7 @@ impl Session {
         });
         let (_, _, _, title, line): (&str, u32, &str, &str, &str) = call.read5().unwrap();
         channel.send(call.method_return().append1(7_u32)).unwrap();
+
         channel
             .send(
                 Message::new_signal("/", NOTIFICATIONS, "ActionInvoked")
@@ -415,6 +420,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     let session = Session::begin(&mut desktop);
     end_first_visit(&desktop, &begin_first_visit(&desktop, ""));
     assert_eq!(in_keyring(&desktop), "");
+
     let shop = world.vendor("shop");
     pair(&shop, &desktop.node);
     shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
@@ -423,6 +429,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
         "shop asks for 2 details about you | Nothing is lent until you say yes."
     );
     assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
+
     // This one gets none.
     shop.does("ask Ana contact/me/phone --purpose delivery");
     until("it has arrived", 60, || {
@@ -433,6 +440,7 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
         session.click(),
         "shop sent you a message | Open Allod to read it."
     );
+
     enter(&desktop).submit("/settings", "/settings/language", "lang=fr");
     restart(&desktop);
     assert!(
@@ -450,6 +458,7 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
     let session = Session::begin(&mut desktop);
     end_first_visit(&desktop, &begin_first_visit(&desktop, "&auto=yes"));
     assert_eq!(in_keyring(&desktop), "mine-and-only-mine");
+
     enter(&desktop).submit(
         "/settings",
         "/settings/passphrase",
@@ -459,6 +468,7 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
     until("it opens", 60, || {
         desktop.node.does("status")["vault"] == "open"
     });
+
     for (form, kept) in [
         ("", ""),
         ("auto=yes&pass=wrong", ""),
@@ -468,6 +478,7 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
         enter(&desktop).submit("/settings", "/settings/restart", form);
         assert_eq!(in_keyring(&desktop), kept, "{form}");
     }
+
     restart(&desktop);
     assert!(session.click().starts_with("Allod is locked"));
 }
@@ -484,6 +495,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
         .environment
         .extend(super::insights::clock_at("2031-02-03"));
     desktop.node.start();
+
     // Once Today has answered, the first look for news has found an empty home.
     super::today::Today::of(&desktop.node);
     let paid = "2029-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n2030-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n";
@@ -492,6 +504,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
         let earlier = paid.replace("CLINIQUE DU PARC", name).replace("03-01", day);
         super::insights::bring_statement(&world, &desktop.node, &earlier);
     }
+
     let today = super::today::Today::of(&desktop.node);
     today.put_off(&desktop.node, "Belvoir renews");
     super::insights::enter(&desktop.node).submit("/", &today.path("Perrin renews"), "");

@@ -47,6 +47,7 @@ pub fn web(world: &World) -> Running {
         0,
         "network namespaces need root"
     );
+
     let mut web = Running::start(
         Command::new("unshare")
             .args(["-nm", "sh", "-c", WEB])

@@ -22,6 +22,7 @@ fn example(name: &str, gateway: &str, key: &Value) -> Command {
         std::fs::read_to_string(&file).unwrap().lines().count() <= 200,
         "{name} is too long to copy"
     );
+
     let mut command = Command::new("python3");
     command
         .arg(file)
@@ -136,6 +137,7 @@ impl Tryton {
             folder.join("complete").exists(),
             "Tryton is not installed.\ntry: .ci/tools full"
         );
+
         let mut command = Command::new("python3");
         command.env("TRYTON_VENV", folder);
         let mut server = Running::start(
@@ -159,6 +161,7 @@ impl Tryton {
             "address?f=street&f=city",
             "contact_mechanism?f=value",
         ];
+
         // A read can fail while the connector writes, and is safe to repeat.
         let again = ["--retry", "5", "--retry-all-errors"].map(str::to_owned);
         self.curl(

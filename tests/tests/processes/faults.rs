@@ -30,6 +30,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             alice.does(&format!("revoke {grant}"));
             taken_back.push((grant, round));
         }
+
         let mut under_way = writer
             .stdout(std::process::Stdio::null())
             .stderr(std::process::Stdio::null())
@@ -41,6 +42,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
         } else {
             shop.crash();
         }
+
         drop(under_way.wait());
         assert_eq!(
             alice.get("contact/me/city"),
@@ -51,6 +53,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             alice.get(&format!("thing/t{round}/a")),
             format!("value-{round}").as_str()
         );
+
         for (grant, _) in &taken_back {
             assert_eq!(
                 alice.does(&format!("grants show {grant}"))["state"],
@@ -59,6 +62,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             );
         }
     }
+
     shop.awaits("contact/me/city", &from, &format!("city-{cities}"));
     for round in 0..20 {
         let path = format!("thing/t{round}/a");
@@ -71,6 +75,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             shop.awaits(&path, &from, &format!("value-{round}"));
         }
     }
+
     for node in [&alice, &shop] {
         let check = node.does("log --verify");
         assert_eq!(check["ok"], true, "{check}");
@@ -99,6 +104,7 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
         {
             fs::write(snapshot.path(), "").unwrap();
         }
+
         alice.start();
         until("it says what it did", 20, || {
             alice.daemon_said().contains("an unreadable snapshot")
@@ -153,6 +159,7 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
         named["detail"].to_string().contains(&names.inviter),
         "{named}"
     );
+
     // The clock is set right: everything goes on by itself.
     alice.stop();
     alice.environment.clear();
@@ -176,6 +183,7 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     ] {
         shop.awaits(&format!("contact/me/{field}"), &from, value);
     }
+
     alice.stop();
     shop.stop();
     // Eight days later, and Alice is away: past the default lease of a week, and past the end of
@@ -193,6 +201,7 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
         shop.reads("contact/me/street", &from).unwrap(),
         "3 rue des Lilas"
     );
+
     // She comes back, eight days later too.
     start_at(&mut alice, &library, "+8d");
     shop.awaits("contact/me/city", &from, "Paris");
@@ -219,12 +228,14 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     alice.does("grant shop contact/me/city --purpose care --lease 10s --yes");
     shop.awaits("contact/me/city", &from, "Paris");
     alice.kill();
+
     // The last read begins after these seconds, so a slow machine only gives the lease more time to
     // end.
     until("the lease is over", 15, || {
         shop.reads("contact/me/city", &from)
             .is_err_and(|why| why.code == "lease_over")
     });
+
     // An hour back: the node knows when it last heard, and does not begin to read again because of
     // it.
     shop.stop();
@@ -251,22 +262,26 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
             row % 28 + 1
         ));
     }
+
     fs::write(&file, text).unwrap();
     let line = format!("import {} --kind transaction", file.display());
     let mut importing = alice.begins(&format!("{line} --json"));
     until("some of it is in", 180, || {
         !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0)
     });
+
     // On a busy machine the import may be over, and a process whose end was seen takes no signal.
     if importing.is_alive() {
         importing.signal("INT");
     }
+
     let (exit, _) = importing.end();
     assert!(
         exit == 130 || exit == 0,
         "{exit}: {}",
         importing.complaints()
     );
+
     // Imported records are complete, and repeating the import adds the rest without duplicates.
     for record in alice.items("list transaction --limit 50") {
         assert_eq!(
@@ -275,6 +290,7 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
             "{record}"
         );
     }
+
     let again = alice.does(&line);
     assert_eq!(again["records"], ROWS, "{again}");
     assert_eq!(alice.does("status")["records"], ROWS);

@@ -35,6 +35,7 @@ impl SmallDisk {
             mount.output().is_ok_and(|output| output.status.success()),
             "mounting needs root"
         );
+
         let mut alice = world.nowhere("alice");
         alice.home = place.join("alice");
         alice.init(&["--no-passphrase"]);
@@ -92,6 +93,7 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
     let world = World::new(engine);
     let (disk, mut alice) = SmallDisk::with_alice(&world);
     fs::write(disk.0.join("other"), vec![0; 16 << 20]).unwrap();
+
     // Her own import fills what is left.
     let file = world.place().join("many.vcf");
     let card = |number| {
@@ -106,9 +108,11 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
         refused.exit == 1 && refused.message.contains("may be incomplete"),
         "{refused:?}"
     );
+
     let kept = alice.does("status")["records"].clone();
     alice.crash();
     assert_eq!(alice.does("status")["records"], kept);
+
     disk.free();
     alice.does(&format!("import {}", file.display()));
     assert_eq!(alice.items("list contact").len(), 160);
@@ -163,6 +167,7 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
             disk.fill();
             alice.start();
         }
+
         alice.does(&format!("revoke {}", grants[round]));
         disk.is_left_full_by(&alice);
         shop.awaits_refusal(&paths[round], &from, "revoked");
@@ -204,6 +209,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
         },
     );
     assert_eq!(examined(&alice), "doctor-disk-no-reserve");
+
     // Removing it writes more than the free space inside the store's files.
     for version in 0..4 {
         let fields: String = (0..250)
@@ -211,6 +217,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
             .collect();
         alice.does(&format!("set{fields}"));
     }
+
     let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
     disk.fill();
     let failed = page.submit("/settings", "/remove", "path=thing/large").body;
@@ -218,11 +225,13 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
         failed.contains("may not have been saved") && !failed.contains("Nothing has changed"),
         "{failed}"
     );
+
     let (exit, said) = alice.ended();
     assert!(
         exit == 1 && said.contains("Allod stopped because the disk is full"),
         "{said}"
     );
+
     disk.fill();
     assert_eq!(examined(&alice), "doctor-disk-used-up");
     if engine == Engine::Sled {
@@ -232,6 +241,7 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
             "Allod can’t start because the disk is full."
         );
     }
+
     disk.free();
     alice.start();
     assert_eq!(alice.does("log --verify")["ok"], true);

@@ -98,6 +98,7 @@ impl Shop {
             "{}",
             response.body
         );
+
         (
             response.status,
             response.json()["error"]["id"]

@@ -23,6 +23,7 @@ pub fn planted(world: &World) -> (Node, Node) {
             "set {at}/date={day} {at}/amount=-0.01 {at}/currency=EUR {at}/counterparty=Planted --about Ana"
         ));
     }
+
     let columns = ["date", "amount", "currency", "counterparty"]
         .map(|field| format!("'transaction/*/{field}'"));
     shop.does(&format!(
@@ -104,6 +105,7 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
     ana.does(&format!("export --to {json}"));
     ana.does(&format!("export --kind transaction --to {csv}"));
     assert!(!fs::read_to_string(&csv).unwrap().contains("Planted"));
+
     fs::write(
         &older,
         fs::read_to_string(&json)
@@ -121,6 +123,7 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
         );
         assert_eq!(counts(&ana), [false; 3]);
     }
+
     ana.does("gifts accept shop transaction --yes");
     ana.does(&format!("export --to {accepted}"));
     let new = world.person("New");
@@ -138,10 +141,12 @@ fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     let give = "grant shop transaction/1/amount --purpose care --mode give --yes";
     let said = eve.types(give).good().said();
     assert!(said.contains("refused"), "{said}");
+
     until("Eve knows", 60, || {
         eve.items("grants")[0]["given_back"] == true
     });
     assert!(shop.items("list transaction").is_empty());
+
     shop.does("gifts accept Eve transaction --yes");
     eve.does(give);
     until("it counts", 60, || {
@@ -162,6 +167,7 @@ fn long_readings_with_long_meters_take_little_memory() {
         let fields = json!({ "from": from, "to": to, "meter": meter, "amount": amount, "unit": text("kWh".into()) });
         json!({ "record": format!("consumption/given-{number}"), "fields": fields })
     };
+
     // These are records as an earlier version took them in, with labels of any length. They would
     // make 1.5 GB.
     let file = world.place().join("given.json");

@@ -64,6 +64,7 @@ fn a_home_is_private_and_made_once() {
     alice.start();
     let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
     assert_eq!(mode(&alice.home), 0o700);
+
     for (name, expected) in [
         ("vault", 0o600),
         ("config.toml", 0o600),
@@ -73,22 +74,26 @@ fn a_home_is_private_and_made_once() {
     ] {
         assert_eq!(mode(&alice.home.join(name)), expected, "{name}");
     }
+
     let words: Vec<&str> = alice.phrase.split(' ').collect();
     assert_eq!(words.len(), 24);
     let before = content(&alice.home.join("vault").parent().unwrap().join("store"));
     let again = alice.refused("init --name other --no-passphrase");
     assert_eq!((again.exit, again.code.as_str()), (1, "already_exists"));
     assert_eq!(content(&alice.home.join("store")), before);
+
     // Without a terminal or a passphrase file, it fails at once.
     let nowhere = world.nowhere("nobody");
     let refused = nowhere.refused("init --name nobody");
     assert_eq!((refused.exit, refused.code.as_str()), (6, "locked"));
     assert!(!nowhere.home.exists());
+
     // A home that others may enter is not used.
     alice.stop();
     fs::set_permissions(&alice.home, Permissions::from_mode(0o755)).unwrap();
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1, "{error}");
+
     fs::set_permissions(&alice.home, Permissions::from_mode(0o700)).unwrap();
     alice.start();
     assert_eq!(alice.does("status")["vault"], "open");
@@ -105,6 +110,7 @@ fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once() {
     );
     let (exit, error) = refused_start(&alice);
     assert_eq!((exit, error["code"].as_str()), (6, Some("locked")));
+
     alice.run_with = vec!["--passphrase-file".to_owned(), "missing.pass".to_owned()];
     assert_eq!(refused_start(&alice).0, 6);
     alice.run_with = Vec::new();
@@ -114,6 +120,7 @@ fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once() {
         (6, Some("locked")),
         "no terminal, no file: refused at once"
     );
+
     alice.run_with = right;
     alice.start();
     alice.does("set contact/me/city=Paris");
@@ -129,6 +136,7 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
     alice.does("set contact/me/city=Paris");
     alice.does("lock");
     assert_eq!(alice.does("status")["vault"], "sealed");
+
     for line in [
         "get contact/me/city",
         "set contact/me/city=Lyon",
@@ -142,6 +150,7 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
         let error = refused.json().unwrap_err();
         assert_eq!((error.exit, error.code.as_str()), (6, "locked"), "{line}");
     }
+
     let wrong = passphrase_file(&world, "wrong.pass", "wrong horse battery");
     assert_eq!(
         alice
@@ -150,6 +159,7 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
         6
     );
     assert_eq!(alice.refused("unlock").exit, 6);
+
     alice.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/me/city"), "Paris");
     alice.does("lock");
@@ -176,6 +186,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     for number in 0..40 {
         alice.does(&format!("set contact/{number}/city=Paris"));
     }
+
     alice.does("grant shop contact/1/city --purpose DeliveryOfGoods --yes");
     shop.awaits("contact/1/city", "alice", "Paris");
     let open = Memory::of(alice.process()).expect("only root can read a node's memory");
@@ -183,6 +194,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
     let locked = Memory::of(alice.process()).unwrap();
     alice.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/1/city"), "Paris");
+
     alice.stop();
     // The keys are read with the passphrase. Only their second halves are searched for, since the
     // allocator overwrites the start of freed memory.
@@ -200,6 +212,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
         of_rows.len() >= 4,
         "a field's key, two entries' and one of hints"
     );
+
     let there = open
         .places_of(&of_the_vault)
         .iter()
@@ -209,6 +222,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
         there >= 256,
         "while it is open its keys are there, and found: {there}"
     );
+
     for (whose, keys) in [("the vault's", of_the_vault), ("rows'", of_rows)] {
         let left = locked.places_of(&keys);
         let left: Vec<_> = left
@@ -221,6 +235,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
             "{whose} keys that are still there: {left:#?}"
         );
     }
+
     // It came in a file; one that comes over the socket passes through buffers of the HTTP library,
     // which wipes nothing.
     let passphrase = locked.places_of(&[b"correct horse battery".to_vec()]);
@@ -236,6 +251,7 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
     let (mut alice, old) = sealed_home(&world);
     alice.start();
     alice.does("set contact/me/city=Paris");
+
     // While it runs, by the old one.
     let second = passphrase_file(&world, "second.pass", "second horse battery");
     let line = format!("passphrase --passphrase-file {old} --new-passphrase-file {second}");
@@ -249,6 +265,7 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
         6,
         "the old one opens nothing any more"
     );
+
     alice.stop();
     assert_eq!(refused_start(&alice).0, 6);
     // Forgotten, and no node runs: by the 24 words.
@@ -260,6 +277,7 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
         let refused = alice.types_with(&format!("{line} --json"), &format!("{phrase}\n"));
         assert_ne!(refused.exit, 0, "{refused}");
     }
+
     let phrase = alice.phrase.clone();
     alice.types_with(&line, &format!("{phrase}\n")).good();
     alice.run_with = vec!["--passphrase-file".to_owned(), third];
@@ -276,6 +294,7 @@ fn a_home_of_a_newer_version_is_refused_untouched() {
     let settings = alice.home.join("config.toml");
     let text = fs::read_to_string(&settings).unwrap();
     assert!(text.contains("format = 2"), "{text}");
+
     fs::write(
         &settings,
         text.replace("format = 2", "format = 999\nnews = \"of tomorrow\""),
@@ -291,6 +310,7 @@ fn a_home_of_a_newer_version_is_refused_untouched() {
         "{error}"
     );
     assert_eq!(content(&alice.home), before);
+
     fs::write(&settings, text).unwrap();
     alice.start();
     assert_eq!(alice.get("contact/me/city"), "Paris");
@@ -318,6 +338,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
     alice.stop();
     let file = data_file(&alice, engine);
     let whole = fs::read(&file).unwrap();
+
     let damages: [(&str, &dyn Fn()); 4] = [
         ("emptied", &|| fs::write(&file, b"").unwrap()),
         ("cut in half", &|| {
@@ -331,6 +352,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
         }),
         ("gone", &|| fs::remove_file(&file).unwrap()),
     ];
+
     for (what, damage) in damages {
         damage();
         let (exit, error) = refused_start(&alice);
@@ -347,6 +369,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
         );
         fs::write(&file, &whole).unwrap();
     }
+
     // With single damaged bytes, it must either show only correct values or report the damage.
     let step = whole.len() / 12;
     for place in (step..whole.len() - 1).step_by(step) {
@@ -358,6 +381,7 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
         starts_right_or_says_damaged(&mut alice, place);
         fs::write(&file, &whole).unwrap();
     }
+
     alice.start();
     assert_eq!(alice.get("thing/t7/a"), "value-7");
 }
@@ -368,6 +392,7 @@ fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
         assert_eq!(daemon.end().0, 7, "byte {place}: {}", daemon.complaints());
         return;
     };
+
     for i in (0..200).step_by(40) {
         match alice.tries(&format!("get thing/t{i}/a")) {
             Ok(answer) => assert_eq!(
@@ -396,6 +421,7 @@ fn a_damaged_vault_is_told_in_plain_words() {
     let mut flipped = whole.clone();
     let middle = flipped.len() / 2;
     flipped[middle] ^= 1;
+
     for damaged in [Vec::new(), whole[..whole.len() - 1].to_vec(), flipped] {
         fs::write(&file, &damaged).unwrap();
         let (exit, error) = refused_start(&alice);
@@ -405,6 +431,7 @@ fn a_damaged_vault_is_told_in_plain_words() {
             "{error}"
         );
     }
+
     fs::remove_file(&file).unwrap();
     assert_ne!(refused_start(&alice).0, 0);
     fs::write(&file, &whole).unwrap();
@@ -420,13 +447,16 @@ fn a_node_ends_in_order_when_it_is_told_to() {
     let (exit, said) = alice.stop();
     assert_eq!(exit, 0, "{said}");
     assert!(!alice.home.join("control.sock").exists());
+
     alice.start();
     assert_eq!(alice.does("stop")["stopped"], true);
     assert_eq!(alice.ended().0, 0);
+
     // `stop` answers when the next daemon can start.
     alice.start();
     alice.daemon().signal("INT");
     assert_eq!(alice.ended().0, 130);
+
     alice.start();
     assert_eq!(alice.get("contact/me/city"), "Paris");
     // What waits for the node hears that it stops.
@@ -483,6 +513,7 @@ fn without_a_node_every_command_says_so() {
         assert_eq!(lines.len(), 2, "{plain}");
         assert_eq!(lines[1], "try: allod start", "{plain}");
     }
+
     let nobody = world.nowhere("nobody");
     assert_eq!(nobody.refused("status").exit, 3);
 }
@@ -546,11 +577,13 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         ("used acme", 4, "not_found"),
     ];
     let mut wrong = Vec::new();
+
     for (line, exit, code) in rows {
         let refused = alice.refused(line);
         if (refused.exit, refused.code.as_str()) != (exit, code) {
             wrong.push(format!("{line}: not exit {exit} {code}, but {refused:?}"));
         }
+
         let plain = alice.types(line);
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         let two = [refused.message.clone(), format!("try: {}", refused.attempt)];
@@ -559,6 +592,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
                 "{line}: the two lines are not those of the JSON\n{plain}\n{refused:?}"
             ));
         }
+
         let french = alice.types(&format!("{line} --lang fr"));
         if french.exit != refused.exit
             || !french.stderr.contains("essayez\u{a0}: ")
@@ -568,6 +602,7 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+
     // Nothing of all this left anything behind.
     for line in ["list", "peers", "grants", "asks", "invitations", "log"] {
         assert_eq!(alice.items(line), Vec::<Value>::new(), "{line}");
@@ -587,6 +622,7 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
             .is_some_and(|text| text.contains("already running with this data")),
         "{error}"
     );
+
     alice.does("set contact/me/street=Rivoli");
     alice.crash();
     assert_eq!(alice.get("contact/me/city"), "Paris");
@@ -600,6 +636,7 @@ fn a_node_whose_home_is_gone_from_its_place_stops() {
     alice.does("set contact/me/city=Paris");
     let away = world.place().join("away");
     fs::rename(&alice.home, &away).unwrap();
+
     // The new directory at that path is not the node's home, and nothing is written into it.
     fs::create_dir(&alice.home).unwrap();
     let (exit, said) = alice.ended();
@@ -609,6 +646,7 @@ fn a_node_whose_home_is_gone_from_its_place_stops() {
         "{said}"
     );
     assert_eq!(fs::read_dir(&alice.home).unwrap().count(), 0);
+
     fs::remove_dir(&alice.home).unwrap();
     fs::rename(&away, &alice.home).unwrap();
     alice.start();
@@ -635,6 +673,7 @@ fn a_control_socket_that_was_removed_comes_back() {
             & 0o777,
         0o600
     );
+
     let (exit, said) = alice.stop();
     assert_eq!(exit, 0, "{said}");
     assert!(!alice.home.join("control.sock").exists());

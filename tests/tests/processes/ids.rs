@@ -124,6 +124,7 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
             let text = people.said() + &people.stderr;
             assert!(ids(&text).all(|id| id.len() == SHOWN), "{line}: {text}");
         }
+
         json.extend(
             ["/v1/latest", "/v1/proposals", "/v1/changes"]
                 .map(|path| request(node, "GET", path, "").body),

@@ -65,6 +65,7 @@ pub fn household(world: &World) -> Node {
             );
         }
     }
+
     paid += "2030-12-02;VIR LIVRET A;-500,00;EUR\n2030-12-03;VIR SALAIRE;2000,00;EUR\n2030-12-04;CB TESCO;-7,50;GBP\n";
     bring_statement(world, &ana, &paid);
     bring(world, &ana, "days.csv", &used);
@@ -291,6 +292,7 @@ fn a_contract_keeps_its_name_through_years_of_imports_and_new_prices() {
         );
         page.submit("/contracts", "/contracts", &form);
     };
+
     for year in 19..=24 {
         let line = |month| format!("20{year}-{month:02}-05;PRLV SEPA ONDELLE;-{year},99;EUR\n");
         bring_statement(&world, &ana, &String::from_iter((1..=12).map(line)));
@@ -299,6 +301,7 @@ fn a_contract_keeps_its_name_through_years_of_imports_and_new_prices() {
         }
         assert_eq!(contract()["name"], "Broadband", "20{year}");
     }
+
     rename("");
     assert_eq!(contract()["name"], Value::Null);
 }
@@ -369,11 +372,13 @@ fn sql_adds_exactly_and_only_reads() {
         ana.items("query 'SELECT sum(amount) AS s, count(*) AS n FROM transaction'"),
         [json!({ "s": "9", "n": 3 })]
     );
+
     let page = ana.does("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
     assert_eq!(
         page.to_string(),
         r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#
     );
+
     until("status has the index", 60, || {
         ana.does("status")["index_bytes"].as_u64() > Some(0)
     });
@@ -484,6 +489,7 @@ fn on_four_mondays_today_says_something_new_and_true() {
         ana.stop();
         ana.environment = clock_at(&format!("2031-01-{monday:02}"));
         ana.start();
+
         // Each file overlaps with the one before it.
         statement += &format!("2031-01-{:02};CB MONOPRIX;-41,10;EUR\n{paid}", monday - 2);
         bring_statement(&world, &ana, &statement);

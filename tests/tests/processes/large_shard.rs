@@ -50,6 +50,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
                 "{path} either has the true count or says why not: {screen}"
             );
         }
+
         let status = api.get("/v1/status", &[]).unwrap();
         assert_eq!(
             [&status["peers"]["paired"], &status["grants"]["held"]],
@@ -76,6 +77,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
                 .len(),
             CUSTOMERS
         );
+
         api.post("/v1/mirror", &json!({ "url": company.postgres.url() }))
             .unwrap();
         let is_current = || api.get("/v1/mirror", &[]).unwrap()["state"] == "current";

@@ -87,6 +87,7 @@ fn payment(number: usize) -> Payment {
     let bank = number % BANKS.len();
     let turn = number / BANKS.len();
     let cents = (1 + number * 7919 % 250_000) as i64 * if turn.is_multiple_of(5) { 1 } else { -1 };
+
     // Money that came back from the shop would be a refund.
     let other_side = if cents < 0 {
         "Épicerie & fils"
@@ -127,6 +128,7 @@ fn written(
             String::new()
         }
     };
+
     let parts = [
         ("{dmy}", format!("{day:02}/{month:02}/2026")),
         ("{mdy}", format!("{month:02}/{day:02}/2026")),
@@ -141,6 +143,7 @@ fn written(
         ("{text}", text.clone()),
         ("{new id}", id),
     ];
+
     parts.iter().fold(form.to_owned(), |line, (mark, text)| {
         line.replace(mark, text)
     })
@@ -161,6 +164,7 @@ fn counts_and_monthly_sums_are_right_to_the_cent() {
                 .zip(0..)
                 .map(|(payment, at)| written(form, payment, format!("{turn}-{at:08}")))
                 .collect();
+
             // Only a table without titles needs to be told what its rows are.
             let inner = folder.path().join(if head.is_empty() {
                 "untitled"

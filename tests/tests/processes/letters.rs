@@ -180,6 +180,7 @@ fn an_answer_adds_nothing_to_a_lent_column() {
         0
     );
     assert!(ana.items("search JANVIER --kind transaction").is_empty());
+
     has(
         &String::from_utf8_lossy(&ana.types("rights show r-").stdout),
         &["were left out"],

@@ -221,12 +221,14 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
             )),
             303
         );
+
         let ask = company.items("asks")[0]["ask"].as_str().unwrap().to_owned();
         until("she is asked", 20, || {
             alice.tries(&format!("asks show {ask}")).is_ok()
         });
         ask
     });
+
     let answer = |ask: &str, code: &str| {
         let form = format!("lend=only_for/*/door_code&only_for/*/door_code={code}&follow=yes");
         assert_eq!(status(&hers.post(&format!("/asks/{ask}"), &form)), 303);
@@ -245,6 +247,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
             .message
             .contains("only_for/c-")
     );
+
     answer(&second, "green-0815");
     until("the rival has its own", 20, || {
         read(&rival).contains("green-0815")
@@ -252,6 +255,7 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     assert!(
         !read(&rival).contains("blue-4711") && hers.get("/companies/shop").contains("blue-4711")
     );
+
     let record = hers.get(&format!(
         "/data/only_for/{}",
         alice.does("peers show shop")["id"].as_str().unwrap()

@@ -486,6 +486,7 @@ fn swallowing(port: u16) -> u16 {
                 to.shutdown(std::net::Shutdown::Write)
             })
         };
+
     thread::spawn(move || {
         let has_swallowed = Arc::new(AtomicBool::new(false));
         for client in listener.incoming().flatten() {

@@ -32,6 +32,7 @@ async fn post(
             number,
             caller.wish(number, &wish(number, &url)).await?["id"].take(),
         ));
+
         // A wish's box takes only quotes.
         let number = number + 1_000_000;
         caller.open(number).await?;
@@ -60,6 +61,7 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
                 sender.clone(),
             ));
         }
+
         drop(sender);
         while let Some(one) = acknowledged.recv().await {
             all.push(one);
@@ -68,6 +70,7 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
             }
         }
     }
+
     let (mut market, address) = serve(&home);
     let mut caller = Caller::to(&address).await.unwrap();
     let mut missing = HashSet::new();
@@ -76,6 +79,7 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
             missing.insert(id);
         }
     }
+
     let mut after = Value::Null;
     for _ in 0..200 {
         let page = caller.board(&after).await.unwrap();
@@ -93,6 +97,7 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
         sleep(Duration::from_millis(100)).await;
     }
     assert!(missing.is_empty(), "{missing:?}");
+
     market.signal("TERM");
     assert_eq!(
         (market.end().0, market.complaints().contains("127.0.0.1")),
@@ -106,6 +111,7 @@ fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
     let home = world.nowhere("market");
     let other = world.nowhere("other");
     assert_eq!(home.refused("market ban shop.example").code, "not_found");
+
     let (_market, address) = serve(&home);
     let serving = |url: &str, listen: &str| format!("market serve --url {url} --listen {listen}");
     assert_eq!(

@@ -151,6 +151,7 @@ pub fn give_megabytes(shop: &Node, customer: &str, megabytes: usize) {
             file.display()
         ));
     }
+
     shop.does(&format!(
         "grant {customer} advert/*/text --purpose care --mode give --yes"
     ));

@@ -81,6 +81,7 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
             .to_string()
             .contains("Arles (as of")
     );
+
     let file = shop.home.with_extension("csv");
     shop.does(&format!(
         "customers --purpose delivery --csv {}",

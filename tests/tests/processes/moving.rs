@@ -52,6 +52,7 @@ fn doctor(node: &Node) -> (i32, Vec<String>) {
             check["id"].as_str().unwrap()
         )
     };
+
     (
         outcome.exit,
         answer["checks"]
@@ -241,6 +242,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
             )
         };
         let before = (files(&other.home), dump());
+
         for (node, line) in [(&other, "store move"), (&joining, "store join --shard new")] {
             let outcome = node.types(&format!("{line} {named}"));
             assert!(
@@ -504,6 +506,7 @@ fn a_damaged_row_is_blamed_on_the_database() {
         outcome.exit == 7 && outcome.to_string().contains("allod store restored"),
         "{outcome}"
     );
+
     flip("sealed");
     flip("company");
     shop.start();

@@ -37,6 +37,7 @@ pub fn household(world: &World) -> Node {
             rows += &format!("{day};{row}\n");
         }
     }
+
     fs::write(world.place().join("bank.csv"), rows).unwrap();
     ana.does(&format!("import {}/bank.csv", world.place().display()));
     ana

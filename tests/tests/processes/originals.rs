@@ -181,6 +181,7 @@ fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
     ana.kill();
     let is_named = raw_store::rows(&ana, Engine::Sled, Table::RecordPacks) > 0;
     assert!(raw_store::rows(&ana, Engine::Sled, Table::FileParts) > 0);
+
     until("the parts are gone", 60, || {
         ana.start();
         ana.does("status");

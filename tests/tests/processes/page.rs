@@ -132,6 +132,7 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
         rules.contains("HttpOnly") && rules.contains("SameSite=Strict"),
         "{rules}"
     );
+
     let inside = door.get(&door.host, "/data/contact/me", &cookie);
     assert!(inside.contains("Lyon-canary"), "{inside}");
     let port = door.host.rsplit_once(':').unwrap().1;
@@ -143,6 +144,7 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
                 .all(|part| !landing.contains(part)),
         "{landing}"
     );
+
     for screen in routes()
         .iter()
         .filter(|route| !["/link", "/style.css"].contains(&route.as_str()))
@@ -156,17 +158,20 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
             403,
             "{screen}"
         );
+
         let outside = door.get(&door.host, screen, "");
         assert!(
             status(&outside) == 403 && !outside.contains("canary"),
             "{screen}: {outside}"
         );
+
         let guessed = door.get(
             &door.host,
             screen,
             "Cookie: allod=00000000000000000000000000\r\n",
         );
         assert_eq!(status(&guessed), 403, "{screen}");
+
         // With DNS rebinding, another site's name can resolve to this computer.
         for host in [
             format!("127.0.0.1:{port}"),
@@ -180,6 +185,7 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
             );
         }
     }
+
     // The link works only once.
     assert_eq!(status(&door.get(&door.host, &door.link, "")), 403);
     // Only its owner can read where the page is.
@@ -237,6 +243,7 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
     let ours = format!("Origin: http://{}\r\n", door.host);
     let with_token = format!("/set?token={token}");
     let form = "path=contact/me/city&value=Berne";
+
     for (path, headers) in [
         ("/set", format!("{cookie}{ours}")),
         ("/set?token=", format!("{cookie}{ours}")),
@@ -256,6 +263,7 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
         assert_eq!(status(&refused), 403, "{path} {headers}: {refused}");
     }
     assert_eq!(alice.get("contact/me/city"), "Lyon");
+
     let done = door.post(
         &with_token,
         &format!("{cookie}Origin: null\r\nSec-Fetch-Site: same-origin\r\n"),
@@ -282,11 +290,13 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let path = format!("/give-back/{}", given["grant"].as_str().unwrap());
+
     for (title, form, left) in [("Refuse what", "", 1), ("Remove what", "remove=yes", 0)] {
         assert!(
             door.get(&door.host, "/companies/shop", &cookie)
                 .contains(&path)
         );
+
         let page = door.get(&door.host, &path, &cookie);
         assert!(page.contains(title), "{page}");
         let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
@@ -297,6 +307,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
             "{done}"
         );
     }
+
     allod_harness::until("the shop knows", 20, || {
         shop.items("grants")[0]["given_back"] == true
     });
@@ -312,12 +323,14 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     let (cookie, _) = door.enter();
     let get = |path: &str| door.get(&door.host, path, &cookie);
     assert!(get("/requests/new").contains("/requests/new?who=shop"));
+
     let form = get("/requests/new?who=shop");
     let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
     let post = |path: &str, fields| {
         status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields))
     };
     assert_eq!(post("/requests", "who=shop&right=erase"), 303);
+
     allod_harness::until("the request is there", 20, || {
         !shop.items("rights --in").is_empty()
     });
@@ -334,6 +347,7 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     });
     assert!(get("/requests").contains(&path));
     assert_eq!(post(&format!("{path}/withdraw"), ""), 303);
+
     allod_harness::until("the shop knows", 20, || {
         shop.items("rights")[0]["state"] == "withdrawn"
     });
@@ -364,6 +378,7 @@ fn what_others_wrote_is_text_wherever_it_stands() {
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let mut seen = 0;
+
     for path in [
         "/",
         "/data",
@@ -395,6 +410,7 @@ fn a_late_refresh_of_a_screen_that_was_left_puts_no_message_on_the_next_one() {
     let pairing = "/connect/v-aaaaaaaaaaaaaaaaaaaaaaaaaa";
     page.headers = "X-By-Itself: 1\r\n".to_owned();
     assert_eq!(page.get(pairing).status, 205);
+
     page.headers.clear();
     assert!(!page.get("/data").body.contains("was interrupted"));
     // A screen that is still open is loaded again, and then tells her.
@@ -409,6 +425,7 @@ fn another_user_is_refused_even_with_the_link_and_the_cookie() {
         "0",
         "only root can be another user"
     );
+
     require_tools(&["curl"]);
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
@@ -448,6 +465,7 @@ fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
         .status()
         .is_ok_and(|status| status.success());
     assert!(can_mount, "only root can hide /proc");
+
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     let defences = |alice: &Node| {
@@ -458,6 +476,7 @@ fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
         )
     };
     assert_eq!(defences(&alice), ["true doctor-defences-ok"]);
+
     let hide = "mount -t tmpfs none /proc && exec \"$0\" \"$@\"";
     alice.inside = ["unshare", "--mount", "sh", "-c", hide]
         .map(str::to_owned)
@@ -496,6 +515,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     let mut alice = world.nowhere("alice");
     alice.init(&["--passphrase-file", &passphrase]);
     alice.run_with = vec!["--passphrase-file".to_owned(), passphrase];
+
     // Only the wall clock moves, as it does while a laptop sleeps.
     for (name, value) in [
         ("LD_PRELOAD", allod_tests::real::clock::library().unwrap()),
@@ -505,10 +525,12 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     ] {
         alice.environment.push((name.to_owned(), value.to_owned()));
     }
+
     alice.start();
     let mut page = enter(&alice);
     let door = Door::of(&alice);
     assert!(page.get("/").head.contains("refresh: 1805; url=/open"));
+
     minutes(25);
     assert_eq!(page.get("/").status, 200);
     minutes(50);
@@ -520,6 +542,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
         )),
         200
     );
+
     minutes(56);
     assert!(
         page.get("/").head.contains("location: /open")
@@ -532,6 +555,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
             .contains("location: /open")
     );
     assert_eq!(alice.refused("get contact/me/city").code, "not_found");
+
     for (form, then) in [
         ("pass=", 303),
         ("pass=other", 303),
@@ -576,6 +600,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
         past.find("You took back").unwrap() < past.find("You lent").unwrap(),
         "{past}"
     );
+
     alice.does("lock");
     for path in ["/asks", "/happened", "/data?q=lyon"] {
         assert!(page.get(path).head.contains("location: /open"), "{path}");

@@ -43,6 +43,7 @@ fn read(bytes: &[u8], names: &[&str]) -> String {
         read.records[0].record,
         paper::record_of(&paper::fingerprint(bytes))
     );
+
     let value = |name: &&str| {
         let found = read.records[0]
             .fields
@@ -83,6 +84,7 @@ fn xml_is_exact_and_each_value_of_a_plain_pdf_is_a_guess() {
             format!("credit_note|{head}|-120.5|-20.5|EUR|-|true|-")
         );
         assert!(read(&write(&bill()), &["text"]).contains("Marmalade"));
+
         let negative = |bill| {
             read(
                 &write(&Invoice {
@@ -95,11 +97,13 @@ fn xml_is_exact_and_each_value_of_a_plain_pdf_is_a_guess() {
         assert_eq!(negative(bill()), "credit_note|-9|-");
         assert_eq!(negative(credit.clone()), "credit_note|-9|amount, payable");
     }
+
     let guessed = "category, author, reference, date, due, amount, payable, currency, iban";
     assert_eq!(
         read(&bill().plain_pdf(), &SAID),
         format!("bill|{head}|120.5|20.5|EUR|{IBAN}|-|{guessed}")
     );
+
     let letter = read(
         &papers::pdf(&["Dear Ana,", "", "Löwe\t5 €"]),
         &["category", "title", "text", "guessed"],

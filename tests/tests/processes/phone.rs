@@ -104,6 +104,7 @@ impl Counter {
             "--listen",
             &format!("127.0.0.1:{port}"),
         ];
+
         let mut market = Running::start(
             world
                 .nowhere("market")
@@ -120,6 +121,7 @@ impl Counter {
         shop.does(&format!("market add {market_url} --yes"));
         let code = code_of(&shop, "");
         let site = Site::serve(&app()).unwrap();
+
         Self {
             shop,
             code,
@@ -266,6 +268,7 @@ fn look_at_all_screens(phone: &Browser) {
             title != "Page not found" && title != "Page introuvable",
             "{path}"
         );
+
         phone.look(&format!(
             "phone{}",
             path.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
@@ -383,6 +386,7 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     counter.clock.set("+91d");
     counter.shop.crash();
     assert!(counter.shop.reads(STREET, ANA).is_err());
+
     phone.devtools(
         "Page.addScriptToEvaluateOnNewDocument",
         json!({ "source": shifted_clock(91) }),

@@ -74,6 +74,7 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
         router,
         "ip addr add 192.168.50.1/24 dev eth0; echo 1 > /proc/sys/net/ipv4/ip_forward",
     );
+
     network.firewall(
         router,
         "add table ip nat
@@ -88,10 +89,12 @@ fn a_shop_behind_a_forwarded_port_is_reached_at_the_address_that_it_announces() 
     let mut shop = vendor(&world, &network, 2);
     shop.run_with = announcing(&[format!("{outer}:5001")]);
     assert_eq!(Outcome::of(&mut shop.daemon_command(), b"").exit, 2);
+
     let announced = both(&format!("/ip4/{outer}"), 5001);
     shop.run_with = announcing(&announced);
     assert_eq!(shop.start()["announce"], json!(announced));
     assert_eq!(shop.does("status")["announce"], json!(announced));
+
     let names = pair(&shop, &alice);
     assert_eq!(alice.does("peers show shop")["addresses"], json!(announced));
     lend(&alice, &shop, &names);
@@ -110,6 +113,7 @@ fn a_shop_that_moved_hears_how_many_customers_know_only_the_old_address() {
         .iter()
         .map(|address| address.replace("/4002", "/5002"))
         .collect();
+
     for (listen, count) in [(new.clone(), Some(json!(1))), ([new, old].concat(), None)] {
         shop.stop();
         shop.listen = listen;
@@ -176,6 +180,7 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
         request(&shop, "POST", "/v1/reachable", "{}").json()["reachable"],
         true
     );
+
     pair(&shop, &alice);
     let outer = both(&format!("/ip4/{}", network.address(1)), 4001);
     let has_both = |list: &Value| {
@@ -184,6 +189,7 @@ fn a_shop_that_opens_up_to_other_computers_keeps_its_port() {
             .all(|address| list.as_array().unwrap().contains(&json!(address)))
     };
     assert!(has_both(&alice.does("peers show shop")["addresses"]));
+
     shop.crash();
     until("it listens there again", 20, || {
         has_both(&shop.does("status")["listen"])
@@ -207,6 +213,7 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
         "-c",
         r#"mount --bind "$0" /etc/hosts && exec "$@""#,
     ];
+
     alice.inside.extend(
         own_hosts
             .into_iter()
@@ -233,6 +240,7 @@ fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
         0,
         "ip addr flush dev eth0 scope global; ip addr add 2001:db8::a/64 dev eth0 nodad",
     );
+
     // The default route puts IPv4 first among the shop's addresses.
     network.on(
         1,
@@ -243,6 +251,7 @@ fn a_person_with_only_ipv6_connects_with_a_shop_that_has_both_families() {
     let mut shop = vendor(&world, &network, 1);
     shop.listen.extend(both("/ip6/::", 4001));
     shop.start();
+
     until("it listens in both families", 20, || {
         let listen = shop.does("status")["listen"].to_string();
         [network.address(1).as_str(), "2001:db8::b"]
@@ -299,6 +308,7 @@ fn a_revocation_waits_through(outage: &str, end: &str) {
     let world = World::new(Engine::Sled);
     let mut alice = person(&world, &network, 0);
     let mut shop = vendor(&world, &network, 1);
+
     // A dead TCP connection stays for a minute, where QUIC's ends by itself.
     shop.listen.retain(|address| address.contains("/tcp/"));
     alice
@@ -315,6 +325,7 @@ fn a_revocation_waits_through(outage: &str, end: &str) {
         said("a dial came to nothing") > 0
     });
     assert_eq!(shop.reads(CITY, &names.scanner).unwrap(), "Paris");
+
     let changes = said("the network changed");
     network.on(0, &end.replace("NET", &net));
     until("she notices", 20, || said("the network changed") > changes);

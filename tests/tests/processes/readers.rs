@@ -209,6 +209,7 @@ with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as all:
             .unwrap()
             .success()
     );
+
     fs::rename(packed, world.place().join("in/all.zip")).unwrap();
     until("it is given up", 600, || {
         waiting(&ana).iter().any(|file| file.ends_with("output"))

@@ -220,6 +220,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
         .code,
         "invalid"
     );
+
     let cnil = "\u{feff}SIREN organisme désignant;Nom organisme désignant;Nom organisme désigné;Moyen contact DPO email\n\
                 1;RÉGIE DE L'EAU;Jeanne Morel;dpo@eau.example\n";
     assert_eq!(
@@ -233,6 +234,7 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
         ana.items("companies find regie eau")[0]["email"],
         "dpo@eau.example"
     );
+
     for (line, expected) in [
         (
             "show Ondelle",
@@ -281,6 +283,7 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
             "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n{text}\r\n--part--\r\n"
         )
     };
+
     let folder = format!(
         "folder={}",
         Path::new(&put(&world, "in/.hidden", ""))
@@ -342,6 +345,7 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
             "{screen} lacks {expected}: {shown}"
         );
     }
+
     let refused = page
         .submit(
             "/companies",
@@ -448,6 +452,7 @@ fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     assert_eq!(ana.get("contact/ben/title"), "Baker");
     assert_eq!(ana.items("list transaction").len(), 4);
     assert_eq!(ana.does("companies show Ondelle")["email"], Value::Null);
+
     let waiting = || {
         ana.items("collect list")[0]["waiting"]
             .as_array()

@@ -48,6 +48,7 @@ fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
         "grant {carrier_at_shop} thing/shelf/a --purpose care --yes"
     ));
     until_online(shop, carrier_at_shop);
+
     // The side that was called counts a session one message later than the caller.
     until("the carrier has alice and the shop", 20, || {
         carrier.does("status")["peers"]["online"] == 2
@@ -74,6 +75,7 @@ fn only_a_hint_carries(
             "{peer}"
         );
     }
+
     let mut at_shop = watching(shop);
     let mut at_lonely = watching(lonely);
     let told = alice.does("set contact/me/city=Lyon")["told"].clone();
@@ -82,11 +84,13 @@ fn only_a_hint_carries(
             .is_some_and(|told| told.len() == 2 && told.iter().all(|one| one["state"] == "queued")),
         "{told}"
     );
+
     hears_of_a_change(&mut at_shop, &shop_names.inviter);
     assert_eq!(
         shop.reads("contact/me/city", &shop_names.inviter).unwrap(),
         "Lyon"
     );
+
     let missed = at_lonely.line_now();
     assert!(
         missed.is_none(),
@@ -115,6 +119,7 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     let mut shop = started("shop", "vendor", 2);
     let mut lonely = started("lonely", "vendor", 3);
     alice.does("set contact/me/city=Paris");
+
     let names = [
         pair(&alice, &shop),
         pair(&alice, &lonely),
@@ -128,6 +133,7 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         ));
         vendor.awaits("contact/me/city", &names.inviter, "Paris");
     }
+
     until("use is reported", 20, || alice.items("used").len() >= 2);
     // From now on Alice's host reaches neither of them; they reach hers.
     network.forbid_calls(0, &[2, 3]);
@@ -135,6 +141,7 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         vendor.stop();
         vendor.start();
     }
+
     until("alice has noticed", 20, || {
         alice.does("status")["peers"]["online"] == 1
     });
@@ -160,6 +167,7 @@ fn a_changed_address_is_told_and_used() {
             .to_string()
             .contains("/6001")
     });
+
     // The shop comes back elsewhere and has something to say: it calls Alice where she is.
     shop.stop();
     shop.listen = shop
@@ -189,6 +197,7 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
     let mut alice = world.home("alice", "person").only_dialling().started();
     let mut shop = world.vendor("shop");
     assert_eq!(alice.refused("invite --yes").exit, 1);
+
     let names = pair(&shop, &alice);
     alice.does("set contact/me/city=Paris");
     alice.does(&format!(
@@ -196,6 +205,7 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
         names.inviter
     ));
     shop.awaits("contact/me/city", &names.scanner, "Paris");
+
     // Each comes back in turn; Alice finds the shop again by herself.
     shop.crash();
     alice.does("set contact/me/city=Lyon");
@@ -238,11 +248,13 @@ fn a_port_that_another_node_has_is_refused() {
         if !second.home.exists() {
             second.init(&["--no-passphrase"]);
         }
+
         second.listen = vec![address.clone()];
         let refused = Outcome::of(&mut second.daemon_command(), b"")
             .json()
             .unwrap_err();
         assert_eq!(refused.code, "conflict", "{refused:?}");
+
         // The address that the error suggests is free.
         let free = refused.attempt.split(' ').next_back().unwrap().to_owned();
         assert_ne!(&free, address);
@@ -266,6 +278,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
     let shop = started("shop", "vendor", 1, vec![at(1)]);
     let bank = started("bank", "vendor", 2, vec![at(2)]);
     assert_eq!(alice.does("status")["reachable"], false);
+
     // She still dials them, and announces no address that they cannot use.
     let names = pair(&shop, &alice);
     alice.does("set contact/me/city=Paris");
@@ -278,6 +291,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
         vendor.does(&format!("peers show {name}"))["addresses"].to_string()
     };
     assert_eq!(addresses(&shop, &names.scanner), "[]");
+
     let opened = request(&alice, "POST", "/v1/reachable", "{}").json();
     assert_eq!(opened["reachable"], true, "{opened}");
     let names_at_bank = pair(&alice, &bank);
@@ -285,6 +299,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
         addresses(&shop, &names.scanner).contains(&network.address(0))
     });
     assert!(addresses(&bank, &names_at_bank.inviter).contains(&network.address(0)));
+
     let settings = fs::read_to_string(alice.home.join("config.toml")).unwrap();
     assert!(
         settings.contains("/ip4/0.0.0.0/tcp/"),
@@ -306,6 +321,7 @@ fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
         .status()
         .unwrap();
     assert!(copied.success());
+
     alice.start();
     assert!(!alice.daemon_said().contains("older copy"));
     alice.does("set contact/me/city=Lyon");

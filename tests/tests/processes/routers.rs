@@ -22,6 +22,7 @@ pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
         0,
         "network namespaces need root"
     );
+
     let mut lab = Command::new("python3");
     lab.envs(environment.iter().copied());
     let ended = lab

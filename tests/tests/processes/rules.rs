@@ -193,6 +193,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
             .to_vec();
         node.start();
     };
+
     let reads = |shop: &Node, ana: &Node, times, sum: u64| {
         for _ in 0..times {
             until("a read", 60, || {
@@ -208,6 +209,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
                 == sum
         });
     };
+
     [&mut shop, &mut ana]
         .into_iter()
         .for_each(|node| start(node, "2027-01-10"));
@@ -219,6 +221,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
         .into_iter()
         .for_each(|node| start(node, "2027-04-10"));
     reads(&shop, &ana, 4, 5);
+
     in_order(
         &ana.types("used").said(),
         &[

@@ -52,6 +52,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
             values.push('\n');
             canaries.extend([value, field, id]);
         }
+
         alice
             .types_with(&format!("set {}", paths.join(" ")), &values)
             .good();
@@ -121,6 +122,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         let (exit, said) = node.stop();
         assert_eq!(exit, 0);
         seen.extend(canary::found(&node.home, &canaries));
+
         // Nor the other's name, nor an address, in what a daemon writes.
         let logged = canaries.iter().map(String::as_str).chain([
             "Canaryalice",
@@ -165,6 +167,7 @@ fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
         shop.reads("contact/me/city", &names.inviter).is_err()
     });
     let canaries = ["canary-removed-city".to_owned()];
+
     for home in [&alice.home, &shop.home] {
         assert_eq!(
             canary::found(Path::new(home), &canaries),

@@ -81,6 +81,7 @@ fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
         .current_dir(folder);
         curl.output().unwrap().status.success()
     };
+
     let reload = |said: &str| {
         let lines = || {
             server
@@ -98,6 +99,7 @@ fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
         folder,
         "x509 -in new.crt -signkey new.key -days -1 -out expired.crt",
     );
+
     for (parts, why) in [
         (&["new.crt", "old.key"][..], "does not match"),
         (&["new.crt"], "no private key"),
@@ -107,6 +109,7 @@ fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
         reload(why);
         assert!(shows("old"), "{why}");
     }
+
     join(folder, &["new.crt", "new.key"], file);
     reload("was reloaded");
     assert_eq!([shows("old"), shows("new")], [false, true]);
@@ -194,6 +197,7 @@ fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_clos
             .unwrap()
             .success()
     );
+
     terminal.line_with("reloading");
     shop.does("peers");
     terminal.kill();

@@ -20,6 +20,7 @@ pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2
         waiting.next_json()["invitation"].as_str().unwrap()
     ));
     assert_eq!(waiting.end().0, 0);
+
     person.does(&format!(
         "set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"
     ));

@@ -20,6 +20,7 @@ pub fn two_shards(world: &World, company: &Company) -> ([Member; 2], [Node; 3]) 
                     .is_ok_and(|all| all["missing"].is_null())
         });
     }
+
     let ben = customer(world, &second, "Ben", ["3 quai des Tanneurs", "Lyon"]);
     let ana = customer(world, &shop, "Ana", ["12 rue Oberkampf", "Paris"]);
     let cleo = customer(world, &second, "Cleo", ["8 rue des Glycines", "Lyon"]);

@@ -227,6 +227,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
                 (&mut serving, is_in(VIEW) || is_in(SERVE)),
                 (&mut owner, is_owners),
             ];
+
             for (tablet, may) in employees {
                 if !may || method == "GET" && is_in(VIEW) | is_in(SERVE) {
                     let answer = tablet.send(method, &path, "");
@@ -235,6 +236,7 @@ fn nobody_gets_anything_from_a_route_that_their_role_forbids() {
                     assert_eq!(is_refused, !may, "{method} {route}: {answer:?}");
                 }
             }
+
             for tablet in &mut outsiders {
                 let Response { status, body, .. } = tablet.send(method, &path, "");
                 assert!(
@@ -667,6 +669,7 @@ fn behind_nginx_a_guesser_locks_nobody_out_and_news_come_at_once() {
             "--interface",
             "127.9.9.9",
         ]);
+
         curl.args([
             "-H",
             "Sec-Fetch-Site: same-origin",
@@ -795,6 +798,7 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
             "-c",
             &jar,
         ]);
+
         curl.args(["-H", "Origin: null", "-H", "Sec-Fetch-Site: same-origin"])
             .args(arguments);
         String::from_utf8(curl.current_dir(world.place()).output().unwrap().stdout).unwrap()
@@ -924,6 +928,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
             .status,
             303
         );
+
         until("Ben has the answer", 30, || {
             ben.does(&format!("rights show {request}"))["state"] == "answered"
         });

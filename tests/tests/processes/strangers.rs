@@ -101,6 +101,7 @@ fn pairing_by_a_picture_that_was_written_and_read_back() {
         );
     }
     assert!(fs::read_to_string(&svg).unwrap().starts_with("<?xml"));
+
     let words = shop.does(&format!(
         "accept --image {} --name 'dear alice' --yes",
         png.display()
@@ -108,6 +109,7 @@ fn pairing_by_a_picture_that_was_written_and_read_back() {
     assert_eq!(words["peer"], "dear alice");
     assert_eq!(waiting.next_json()["words"], words["words"]);
     assert!(text.starts_with("ALLOD:"));
+
     // Pictures that hold no invitation.
     let pictures = root().join("tests/pictures");
     let none = shop.refused(&format!(
@@ -135,12 +137,14 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
         shop.init(&["--kind", "vendor", "--no-passphrase"]);
         shop.start();
     }
+
     let one = pair(&alice, &first).scanner;
     let two = pair(&alice, &second).scanner;
     assert_eq!(
         (one.as_str(), two.as_str()),
         ("Corner Shop", "Corner Shop-2")
     );
+
     let peers = alice.items("peers");
     assert!(
         peers
@@ -155,6 +159,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
             .said()
             .contains("(not checked)")
     );
+
     alice.does("peers rename 'Corner Shop' grocer");
     alice.does("peers rename grocer grocer");
     assert_eq!(
@@ -162,6 +167,7 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
         "Corner Shop"
     );
     assert_eq!(alice.refused("peers show 'Corner Shop'").exit, 4);
+
     let taken = alice.refused("peers rename 'Corner Shop-2' grocer");
     assert_eq!((taken.exit, taken.code.as_str()), (1, "already_exists"));
     for name in ["a/b", "g-1234", "a-1", "i-7", "''"] {
@@ -192,6 +198,7 @@ fn two_people_compare_the_words_at_their_terminals() {
     let theirs = accepting.line_with("1 ");
     let ours = inviting.line_with("  1 ");
     assert_eq!(theirs.trim(), ours.trim());
+
     inviting.prompt("[y/N]");
     inviting.type_in("perhaps\n");
     inviting.prompt("Please answer y or n.");
@@ -227,6 +234,7 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
     inviting.type_in("n\n");
     assert_eq!(inviting.end().0, 5);
     assert_eq!(accepting.end().0, 5);
+
     let complaint = accepting.complaints();
     assert!(complaint.contains("\"declined\""), "{complaint}");
     until("nobody is left", 20, || {
@@ -242,11 +250,13 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     let (mut waiting, text) = invitation(&alice, "");
     let mut accepting = at_terminal(&shop, &format!("accept {text}"));
     accepting.prompt("[y/N]");
+
     // What the terminal makes of Ctrl-C.
     accepting.type_in("\u{3}");
     assert_eq!(accepting.end().0, 130);
     let (exit, _) = waiting.end();
     assert_eq!(exit, 5, "{}", waiting.complaints());
+
     until("nobody is left", 20, || {
         alice.items("peers").is_empty() && shop.items("peers").is_empty()
     });
@@ -275,6 +285,7 @@ fn an_open_invitation_is_listed_and_cancelled() {
         alice.refused("invite --yes --expires 2h").attempt,
         "--expires 10m"
     );
+
     let (mut waiting, text) = invitation(&alice, "--expires 10m");
     let listed = alice.items("invitations");
     assert_eq!(
@@ -288,6 +299,7 @@ fn an_open_invitation_is_listed_and_cancelled() {
             .is_some_and(|expires| expires.ends_with('Z')),
         "{listed:?}"
     );
+
     alice.does("invitations cancel");
     assert_eq!(waiting.end().0, 5, "{}", waiting.complaints());
     assert_ne!(shop.refused(&format!("accept {text} --yes")).exit, 0);

@@ -36,6 +36,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
             .said()
             .contains("leave some of them out")
     );
+
     // The name is reserved, so the person's check of it asks no other machine.
     shop.does("domain prove shop.localhost");
     let id = text(&alice.does("terms propose shop SD-BASE-DP")["proposal"]);
@@ -47,12 +48,14 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
         awaits(node, &id, state);
         node.does(&format!("terms answer {id} {answer}"));
     }
+
     awaits(&alice, &id, "accepted");
     let [hers, its] = [&alice, &shop].map(|node| node.items("agreements").remove(0));
     assert_eq!(
         (text(&hers["terms"]), &hers["signed"]["mine"]),
         ("SD-BASE-DP".to_owned(), &its["signed"]["theirs"])
     );
+
     let lend = |terms| {
         text(
             &alice.does(&format!(
@@ -81,6 +84,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
             .said()
             .contains("no one can tell who signed")
     );
+
     require_tools(&["python3"]);
     let check = |data: &str| {
         Outcome::of(
@@ -89,6 +93,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
         )
     };
     assert!(check(&data).good().said().contains("shop.localhost signed"));
+
     for (true_part, lie) in [
         ("pass it on", "lose it"),
         ("DeliveryOfGoods", "DirectMarketing"),

@@ -67,6 +67,7 @@ fn a_command_that_prints_before_it_acts_is_done_or_fails() {
         (exit(&alice, "revoke shop --yes", unread()), active(&alice)),
         (0, 0)
     );
+
     shop.does(&format!(
         "ask {} contact/me/email --purpose delivery",
         names.inviter
@@ -89,6 +90,7 @@ fn a_command_that_prints_before_it_acts_is_done_or_fails() {
         (exit(&alice, "forget shop --yes", unread()), active(&alice)),
         (0, 0)
     );
+
     // A verdict that comes after the output still decides the exit code.
     alice.stop();
     assert_eq!(exit(&alice, "doctor --strict", unread()), 1);
@@ -100,6 +102,7 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
     let (mut alice, shop, names) = alice_and_shop(&world);
     assert_eq!(exit(&alice, "log --follow", unread()), 0);
     assert_eq!(exit(&alice, "export", unread()), 0);
+
     let mut waiting = begins(&alice, "watch --until revoked", unread(), unread());
     let mut watching = begins(&alice, "watch", unread(), unread());
     let mut ended = || {
@@ -109,6 +112,7 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
     until("the watch ends", 20, &mut ended);
     ended();
     assert_eq!(wait(&mut watching, "watch"), 0);
+
     alice.stop();
     assert_ne!(
         wait(&mut waiting, "watch --until"),
@@ -172,6 +176,7 @@ fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
     let mut terminal = shell(&format!("{} | true", in_shell(&alice, &accept)));
     terminal.line_with("Allod didn’t ask you");
     assert_ne!(inviting.end().0, 0);
+
     let (mut inviting, accept) = invited();
     assert_eq!(exit(&alice, &format!("{accept} --yes"), unread()), 0);
     assert_eq!(inviting.end().0, 0);

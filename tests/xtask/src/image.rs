@@ -82,6 +82,7 @@ fn fill(program: &Path, tree: &Path) -> Done {
     for file in libraries.chain(licences).chain([ROOTS.to_owned()]) {
         install(&file, tree.join(&file[1..]))?;
     }
+
     fs::write(
         tree.join("etc/passwd"),
         format!("allod:x:{USER}:{USER}::/{STATE}:/usr/sbin/nologin\n"),

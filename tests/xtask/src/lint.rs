@@ -19,9 +19,11 @@ pub fn run() -> Done {
     if !shell::has_tool("cargo-deny") {
         return Err("cargo-deny is not installed.\ntry: cargo install --locked cargo-deny".into());
     }
+
     shell::run(&mut cargo(
         "deny --log-level error check bans licenses sources",
     ))?;
+
     // The feature adds the fuzzers' programs, which nothing else compiles.
     shell::run(&mut cargo(
         "clippy --quiet --workspace --all-targets --features allod-fuzz/libfuzzer -- -D warnings",
@@ -45,9 +47,11 @@ fn check_width() -> Done {
             );
         }
     }
+
     if found.is_empty() {
         return Ok(());
     }
+
     Err(format!(
         "{}These {} lines are wider than {COLUMNS_MAX} columns.",
         found.concat(),
@@ -68,6 +72,7 @@ fn wide_lines(file: &Path, text: &str) -> Vec<usize> {
         text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len())
     };
     let mut rest = text.to_owned();
+
     for literal in string_literals(text).into_iter().rev() {
         if literal.start >= tests_from && literal.len() > TEST_DATA_BYTES {
             rest.replace_range(
@@ -76,6 +81,7 @@ fn wide_lines(file: &Path, text: &str) -> Vec<usize> {
             );
         }
     }
+
     let width = |line: &str| -> usize {
         let words = line.split_inclusive([' ', '"']);
         words
@@ -110,6 +116,7 @@ fn string_literals(text: &str) -> Vec<Range<usize>> {
                         1
                     };
                 }
+
                 found.push(at + 1..end.min(text.len()));
                 end + 1 - at
             }

@@ -141,6 +141,7 @@ fn kept() -> Done<PathBuf> {
         )?;
         fs::copy(folder.join("release/allod"), &kept)?;
     }
+
     println!("The kept binary is {}", kept.display());
     Ok(kept)
 }

@@ -25,6 +25,7 @@ pub fn run() -> Done {
             format!("verifpal is not installed, and no model was checked.\n{advice}").into(),
         );
     }
+
     shell::run(&mut command(&prover, "--version"))?;
     let files = shell::files(Path::new("docs/models"))?;
     let scratch = shell::target().join("models");
@@ -39,6 +40,7 @@ pub fn run() -> Done {
         "model, or control of it", "sessions", "expected", "found", "time"
     );
     let mut all_hold = true;
+
     for model in ending_in("vp") {
         let first = line_after(model, "// expect: ")?;
         let (expected, sessions) = first
@@ -55,6 +57,7 @@ pub fn run() -> Done {
             Ok(found == expected)
         };
         all_hold &= row(&name(model), model, expected)?;
+
         for control in ending_in("patch") {
             if line_after(control, "model: ")? == name(model) {
                 let broken = scratch.join(name(control)).with_extension("vp");
@@ -67,9 +70,11 @@ pub fn run() -> Done {
             }
         }
     }
+
     if !all_hold {
         return Err("Some results are not those expected.".into());
     }
+
     println!("Every model holds where it should, and every control breaks.");
     Ok(())
 }
@@ -86,12 +91,14 @@ fn verify(prover: &OsStr, model: &Path, sessions: &str, output: &Path) -> Done<S
         .stdout(printed.try_clone()?)
         .stderr(printed)
         .spawn()?;
+
     while child.try_wait()?.is_none() {
         if began.elapsed() > PATIENCE {
             child.kill()?;
         }
         thread::sleep(Duration::from_millis(50));
     }
+
     Ok(fs::read_to_string(output)?
         .trim_end()
         .lines()

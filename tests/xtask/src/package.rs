@@ -142,6 +142,7 @@ impl Out {
         shell::run(command(machine.strip, "").arg(usr.join("bin/allod")))?;
         install_manual(&self.own, &usr)?;
         install_files(&usr)?;
+
         // The modes must not depend on the umask of whoever makes the package.
         shell::run(command("chmod", "-R u=rwX,go=rX").arg(&tree))?;
         let archive = self
@@ -161,6 +162,7 @@ impl Out {
         if deb.is_none() {
             println!("dpkg-deb is not installed, so only the .tar.gz was made.");
         }
+
         fs::remove_dir_all(tree)?;
         Ok(deb)
     }
@@ -173,6 +175,7 @@ impl Out {
             install(programs.join(program), tree.join(program))?;
             shell::run(command("x86_64-w64-mingw32-strip", "").arg(tree.join(program)))?;
         }
+
         install(licences()?.font, tree.join("LICENSE-DejaVu"))?;
         for file in IN_INSTALLER {
             install(
@@ -180,11 +183,13 @@ impl Out {
                 tree.join(Path::new(file).file_name().unwrap_or_default()),
             )?;
         }
+
         let mut wixl = command(
             "wixl",
             &format!("-a x64 allod.wxs -D Version={} -o", self.version),
         );
         shell::run(wixl.arg(&installer).current_dir(&tree))?;
+
         // wixl has no element for this table, which adds the folder to the user's PATH until Allod
         // is removed.
         let mut edit = command("msibuild", "");
@@ -240,6 +245,7 @@ fn install_files(usr: &Path) -> Done {
         .iter()
         .try_for_each(|(from, to)| install(from, usr.join(to)))?;
     let documents = usr.join("share/doc/allod");
+
     // The guide and the reference keep their paths, so that the links to them work.
     for page in [
         shell::files(&root().join("docs/guide"))?,
@@ -313,6 +319,7 @@ fn make_deb(
     let libc: u32 = minors
         .max()
         .ok_or("The program names no version of the C library.")?;
+
     let control = format!(
         "Package: allod
 Version: {version}
@@ -328,12 +335,14 @@ Description: Records about yourself, lent field by field, until you say stop
  in the middle.
 "
     );
+
     for script in ["postinst", "prerm", "postrm"] {
         install(
             format!("node/package/{script}"),
             out.join("tree/DEBIAN").join(script),
         )?;
     }
+
     fs::write(out.join("tree/DEBIAN/control"), control)?;
     shell::run(command("chmod", "-R 755 tree/DEBIAN").current_dir(out))?;
     shell::run(command("chmod", "644 tree/DEBIAN/control").current_dir(out))?;

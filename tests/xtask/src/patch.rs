@@ -81,6 +81,7 @@ impl Planted {
                 .map(|rest| rest.trim().to_owned())
                 .ok_or_else(|| format!("{name}: no line \"{word}\""))
         };
+
         let side = |change: &str, mark: char| {
             let lines = change
                 .lines()
@@ -91,6 +92,7 @@ impl Planted {
         let (program, test) = test
             .rsplit_once(' ')
             .ok_or_else(|| format!("{name}: its test has no program"))?;
+
         Ok(Self {
             name: name.to_owned(),
             claim: line("Claim:")?,
@@ -127,6 +129,7 @@ impl Planted {
             };
             places.entry(path).or_default().push((place.clone(), new));
         }
+
         let changed = places.into_iter().map(|(path, mut places)| {
             let mut text = sources.0[path].text.clone();
             places.sort_by_key(|(place, _)| std::cmp::Reverse(place.start));
@@ -207,6 +210,7 @@ impl Sources {
         if wanted.is_empty() {
             return Vec::new();
         }
+
         let mut found = Vec::new();
         for (path, source) in &self.0 {
             let places = &source.packed.places;
@@ -292,6 +296,7 @@ mod tests {
                 .any(|file| read(file).contains(&test))
         };
         let planted = Planted::all(root()).expect("each is whole");
+
         let stale = Vec::from_iter(
             planted
                 .iter()

@@ -22,10 +22,12 @@ pub fn renew() -> Done {
     shell::run(&mut cargo(
         "build --workspace --bin allod --test processes --test documents",
     ))?;
+
     // A picture that no test takes any more must be missed, and not stay as it was.
     for lang in ["en", "fr"] {
         shell::empty_folder(&docs.join("guide").join(lang).join("pictures"))?;
     }
+
     let mut tests = cargo("test --workspace --test processes -- --nocapture --include-ignored");
     shell::run(
         tests

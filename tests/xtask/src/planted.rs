@@ -60,6 +60,7 @@ pub fn run(words: &[&str]) -> Done {
     if bugs.is_empty() {
         return Err("No planted bug has such a name.\ntry: ls tests/planted".into());
     }
+
     let began = Instant::now();
     let scratch = Scratch::prepare()?;
     let sources = Sources::of(root())?;
@@ -67,6 +68,7 @@ pub fn run(words: &[&str]) -> Done {
     for bug in &bugs {
         changes.push((bug, bug.put_into(&sources)?));
     }
+
     // Bugs of one file and one test program follow each other, so that each build has little to
     // redo.
     changes.sort_by_key(|(bug, files)| (&bug.program, files.keys().next().cloned()));
@@ -76,6 +78,7 @@ pub fn run(words: &[&str]) -> Done {
             return Err(format!("{test} fails without any bug: {why}").into());
         }
     }
+
     let mut missed = Vec::new();
     for (bug, files) in changes {
         files
@@ -94,6 +97,7 @@ pub fn run(words: &[&str]) -> Done {
         }
         missed.push(bug.name.as_str());
     }
+
     println!(
         "{} of {} were caught, in {} s.",
         bugs.len() - missed.len(),
@@ -124,6 +128,7 @@ impl Scratch {
             "git",
             "ls-files --cached --others --exclude-standard -z",
         ))?;
+
         let names = BTreeSet::from_iter(
             listed
                 .split('\0')
@@ -136,6 +141,7 @@ impl Scratch {
                 fs::remove_file(file)?;
             }
         }
+
         let manifest = fs::read_to_string(scratch.tree.join("Cargo.toml"))?;
         fs::write(
             scratch.tree.join("Cargo.toml"),
@@ -167,6 +173,7 @@ impl Scratch {
         if program.contains("allod-tests") {
             self.build("build")?;
         }
+
         let selection = format!("test -p everything {program}");
         self.build(&format!("{selection} --no-run"))?;
         let mut run = command("timeout", &TEST_WITHIN_SECONDS.to_string());
@@ -180,6 +187,7 @@ impl Scratch {
         if ran.status.code() == Some(TIMED_OUT) {
             return Ok(Verdict::Failed("the test does not end".to_owned()));
         }
+
         if !ran.status.success() {
             let failed = printed
                 .lines()
@@ -191,6 +199,7 @@ impl Scratch {
                 failed
             }));
         }
+
         if !printed.contains(" ... ok") {
             return Err(format!("{program} has no test {test}").into());
         }

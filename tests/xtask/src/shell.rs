@@ -54,11 +54,13 @@ pub fn command(program: impl AsRef<OsStr>, line: &str) -> Command {
             command.env_remove(name);
         }
     }
+
     let inherited = env::var_os("PATH").unwrap_or_default();
     let with_tools = env::split_paths(&inherited).chain([target().join("tools/bin")]);
     if let Ok(path) = env::join_paths(with_tools) {
         command.env("PATH", path);
     }
+
     command.args(line.split_whitespace());
     command
 }
@@ -95,6 +97,7 @@ pub fn output(command: &mut Command) -> Done<String> {
     if !output.status.success() {
         return Err(format!("Failed: {line}").into());
     }
+
     Ok(String::from_utf8_lossy(&output.stdout)
         .trim_end()
         .to_owned())
@@ -128,6 +131,7 @@ pub fn files(folder: &Path) -> Done<Vec<PathBuf>> {
             found.extend(files(&entry.path())?);
         }
     }
+
     found.sort();
     Ok(found)
 }

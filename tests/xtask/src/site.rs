@@ -48,6 +48,7 @@ impl Site {
             url: format!("http://localhost:{}", listener.local_addr()?.port()),
             shared: shared.clone(),
         };
+
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let shared = shared.clone();
@@ -85,6 +86,7 @@ fn answer(mut stream: &TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
     let Some(path) = head.split(' ').nth(1) else {
         return Ok(());
     };
+
     let name = path
         .split('?')
         .next()
@@ -96,6 +98,7 @@ fn answer(mut stream: &TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
         .find(|(end, _)| name.rsplit('.').next() == Some(end) && !name.contains(".."));
     let packed =
         fs::read(folder.join(format!("{name}.br"))).map(|body| ("content-encoding: br\r\n", body));
+
     let (Some((_, kind)), Ok((encoding, body))) = (
         kind,
         packed.or_else(|_| Ok::<_, io::Error>(("", fs::read(folder.join(name))?))),
@@ -104,6 +107,7 @@ fn answer(mut stream: &TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
             b"HTTP/1.1 404 Not Found\r\nconnection: close\r\ncontent-length: 0\r\n\r\n",
         );
     };
+
     let head = format!(
         "content-type: {kind}\r\n{encoding}content-length: {}\r\n",
         body.len()

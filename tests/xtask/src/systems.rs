@@ -64,6 +64,7 @@ impl Tools {
         if Path::new(&library).exists() {
             return Ok(Self(Vec::new()));
         }
+
         if !shell::has_tool("micromamba") {
             return Err(format!(
                 "This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}"
@@ -138,6 +139,7 @@ pub fn lint_portable() -> Done {
     {
         return Err(format!("A portable crate depends on {name} in WebAssembly.").into());
     }
+
     tools.cargo(
         "clippy",
         WASM,
@@ -185,6 +187,7 @@ pub fn windows() -> Done {
     let programs = tools.build(WINDOWS)?;
     let own = build_shipped()?;
     let installer = package::Out::new(&own, &package::folder())?.for_windows(&programs)?;
+
     shell::run(
         tools
             .command("python3", "-B tests/systems/wine.py")

@@ -82,6 +82,7 @@ pub fn run() -> Done {
     println!(
         "The market is http://{address}. Only this computer can reach any of them. Press Enter to stop."
     );
+
     // Without a terminal, it runs until it is killed.
     if io::stdin().read_line(&mut String::new())? == 0 {
         loop {

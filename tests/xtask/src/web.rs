@@ -43,6 +43,7 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         "cargo",
         &format!("build --locked --target {WASM} --profile {profile}"),
     );
+
     compile
         .args([
             "-p",
@@ -52,6 +53,7 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
             "--target-dir",
         ])
         .arg(&scratch);
+
     if build == Build::Shipped {
         shell::run(&mut tools.command("cargo", "fetch --quiet --locked"))?;
         compile.env(
@@ -59,6 +61,7 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
             without_paths(&tools)?.join("\x1f"),
         );
     }
+
     shell::run(&mut compile)?;
     let out = target.join(name);
     let modules = target.join(name).join("modules");
@@ -79,6 +82,7 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
                 .arg(wasm),
         )?;
     }
+
     assemble(&modules, &out)?;
     Ok(out)
 }
@@ -133,6 +137,7 @@ fn assemble(modules: &Path, out: &Path) -> Done {
             fs::copy(Path::new(from).join(name), modules.join(name)).map(drop)
         })?;
     }
+
     let source = |name: &str| fs::read_to_string(Path::new(SHELL).join(name));
     let catalogue =
         |lang: &str| fs::read_to_string(format!("node/messages/catalogues/phone.{lang}.ftl"));
@@ -141,6 +146,7 @@ fn assemble(modules: &Path, out: &Path) -> Done {
     for name in ["icon.png", "manifest.webmanifest", "sw.js"] {
         fs::copy(Path::new(SHELL).join(name), out.join(name))?;
     }
+
     write_sums(out)?;
     let version = output(command("sha256sum", "SHA256SUMS").current_dir(out))?[..16].to_owned();
     fs::rename(modules, out.join(&version))?;
@@ -157,6 +163,7 @@ fn assemble(modules: &Path, out: &Path) -> Done {
             );
         }
     }
+
     let worker = source("sw.js")?
         .replace("VERSION", &version)
         .replace("FILES = {}", &format!("FILES = {{\n{files}}}"));

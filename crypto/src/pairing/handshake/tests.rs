@@ -96,6 +96,7 @@ fn two_people_pair_and_see_the_same() {
         (inviter.sas.words(), inviter.sas.emoji()),
         (scanner.sas.words(), scanner.sas.emoji())
     );
+
     let inviter = inviter.rs.schedule();
     let scanner = scanner.rs.schedule();
     assert_eq!(inviter.session_psk.expose(), scanner.session_psk.expose());
@@ -129,6 +130,7 @@ fn only_a_message_by_somebody_who_holds_the_invitation_is_an_attempt() {
         Scanner::start(&world.invitation, world.scanner, &mut SeededRng::new(6)).unwrap();
     assert!(first_message_is_genuine(&world.invitation, &first));
     assert!(!first_message_is_genuine(&stranger.invitation, &first));
+
     for byte in 0..first.len() {
         let mut broken = first.clone();
         broken[byte] ^= 2;
@@ -159,6 +161,7 @@ fn an_invitation_that_was_changed_on_the_way_pairs_nobody() {
     let mut raw = world.invitation.to_bytes().to_vec();
     let count = 1 + 32 + 32 + 8;
     raw.truncate(count);
+
     let other = Invitation::new(
         *world.invitation.bundle_hash(),
         vec![address],
@@ -188,6 +191,7 @@ fn an_inviter_whose_bundle_is_not_in_the_qr_is_refused_by_both_sides() {
         Some(PairingRefused::NotTheInviter),
         "our own node does not begin with keys that the invitation does not name"
     );
+
     // A patched inviter skips that check, and it knows the secret.
     let impostor = BundleSecrets::generate(&mut rng);
     let honest = Invitation::new(impostor.bundle().hash(), vec![], 1, &mut rng).unwrap();
@@ -223,6 +227,7 @@ fn an_inviter_who_shows_the_right_bundle_without_its_key_is_refused() {
     let mut inviter = Inviter::begin(&invitation, inviter, &mut rng).unwrap();
     let thief = AgreementIdentity::random(&mut rng);
     let prologue = prologue(&invitation.hash());
+
     inviter.handshake = Handshake::new(
         PATTERN,
         Turn::Second,
@@ -278,6 +283,7 @@ fn misbound(
     let (mut scanner, _) = Scanner::start(&invitation, scanner, &mut rng).unwrap();
     let prologue = prologue(&invitation.hash());
     let mine = &scanner.secrets.agreement;
+
     scanner.handshake = Handshake::new(
         PATTERN,
         Turn::First,
@@ -334,6 +340,7 @@ fn who_claims_the_keys_of_a_third_is_not_taken_for_it() {
             "the inviter, at message 3"
         )
     );
+
     // A borrowed X-Wing key yields another secret, so the scanner cannot even verify the inviter's
     // MAC.
     assert_eq!(
@@ -407,6 +414,7 @@ fn the_inviter_too_refuses_an_echo_of_itself() {
     let mut claimed = scanner.bundle();
     claimed.log_id = inviter.my_bundle.log_id;
     let prologue = prologue(&invitation.hash());
+
     let mut handshake = Handshake::new(
         PATTERN,
         Turn::First,
@@ -465,6 +473,7 @@ fn a_proof_of_the_other_role_is_no_proof() {
         ),
         Err(PairingRefused::BadSignature)
     );
+
     // The right signature with a MAC under the other role's key.
     let mut mixed = proof;
     mixed[SIGNATURE_BYTES..]
@@ -498,6 +507,7 @@ fn two_scanners_or_two_inviters_make_no_pair() {
         one.on_second(&other_first, &mut rng).err(),
         Some(PairingRefused::NotGenuine)
     );
+
     let copy = BundleSecrets::from_bytes(&inviter.to_bytes()).unwrap();
     let (_, second) = Inviter::begin(&invitation, inviter, &mut rng)
         .unwrap()
@@ -532,6 +542,7 @@ fn with_roles_the_other_way_round_in_one_prologue_nothing_opens() {
     .unwrap();
     let first = handshake.write(&[0; 32]).unwrap();
     assert!(!first_message_is_genuine(&invitation, &first));
+
     let refused = Inviter::begin(&invitation, inviter, &mut rng)
         .unwrap()
         .on_first(&first);
@@ -594,18 +605,21 @@ fn a_message_in_the_place_of_another_is_refused() {
         inviter.on_third(&first, &mut rng).err(),
         Some(PairingRefused::NotGenuine)
     );
+
     let (inviter, _, second_again, mut rng) = World::seeded(20).second();
     assert_eq!(second_again, second, "the same seed says the same");
     assert_eq!(
         inviter.on_third(&second, &mut rng).err(),
         Some(PairingRefused::NotGenuine)
     );
+
     let (inviter, scanner, fourth, mut rng) = World::seeded(20).fourth();
     assert_eq!(
         inviter.on_fifth(&fourth).err(),
         Some(PairingRefused::NotGenuine),
         "its own message comes back"
     );
+
     let (_, fifth) = scanner.on_fourth(&fourth, &mut rng).unwrap();
     let (_, scanner, _, mut rng) = World::seeded(20).fourth();
     assert_eq!(
@@ -627,6 +641,7 @@ fn every_flipped_byte_of_every_message_is_refused() {
         broken[byte] ^= 0x10;
         broken
     };
+
     let lengths = [
         80,
         96 + Bundle::BYTES + 32,
@@ -643,24 +658,28 @@ fn every_flipped_byte_of_every_message_is_refused() {
             "1, byte {byte}"
         );
     }
+
     for byte in places(lengths[1]) {
         let (_, scanner, second, mut rng) = World::seeded(21).second();
         assert_eq!(second.len(), lengths[1]);
         let refused = scanner.on_second(&flipped(&second, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "2, byte {byte}");
     }
+
     for byte in places(lengths[2]) {
         let (inviter, _, third, mut rng) = World::seeded(21).third();
         assert_eq!(third.len(), lengths[2]);
         let refused = inviter.on_third(&flipped(&third, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "3, byte {byte}");
     }
+
     for byte in places(lengths[3]) {
         let (_, scanner, fourth, mut rng) = World::seeded(21).fourth();
         assert_eq!(fourth.len(), lengths[3]);
         let refused = scanner.on_fourth(&flipped(&fourth, byte), &mut rng).err();
         assert_eq!(refused, Some(PairingRefused::NotGenuine), "4, byte {byte}");
     }
+
     for byte in places(lengths[4]) {
         let (inviter, _, fifth) = World::seeded(21).fifth();
         assert_eq!(fifth.len(), lengths[4]);
@@ -710,6 +729,7 @@ fn the_code_to_compare_depends_on_both_shares_and_both_bundles() {
     let base = sas(&said, 1, 2);
     assert!(base == sas(&said, 1, 2));
     assert!(base != sas(&said, 9, 2) && base != sas(&said, 1, 9) && base != sas(&said, 2, 1));
+
     said.inviter[1] ^= 1;
     assert!(base != sas(&said, 1, 2));
     said.inviter[1] ^= 1;
@@ -736,9 +756,11 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
     };
     let base = outcome(&said, 1, 2);
     assert_eq!(base, outcome(&said, 1, 2));
+
     for (a, b) in [(9, 2), (1, 9), (2, 1)] {
         assert_ne!(base.0, outcome(&said, a, b).0);
     }
+
     type Change = fn(&mut Transcript);
     let changes: [(&str, Change); 6] = [
         ("hash", |said| said.split.hash[0] ^= 1),
@@ -750,6 +772,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
             std::mem::swap(&mut said.split.from_first, &mut said.split.from_second)
         }),
     ];
+
     for (name, change) in changes {
         change(&mut said);
         let changed = outcome(&said, 1, 2);
@@ -758,6 +781,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
         change(&mut said);
         assert_eq!(base, outcome(&said, 1, 2), "{name}");
     }
+
     let splits: [fn(&mut Transcript) -> &mut SecretKey; 2] = [
         |said| &mut said.split.from_first,
         |said| &mut said.split.from_second,
@@ -767,6 +791,7 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
         assert_ne!(base.0, outcome(&said, 1, 2).0);
         *split(&mut said) = kept;
     }
+
     said.invitation_hash[0] ^= 1;
     assert_ne!(base.1, outcome(&said, 1, 2).1);
 }
@@ -782,12 +807,14 @@ fn a_bundle_is_read_strictly() {
         Bundle::from_bytes(&[&bytes[..], &[0]].concat()),
         Err(BundleError)
     );
+
     let with = |place: std::ops::Range<usize>, value: &[u8]| {
         let mut bytes = bytes;
         bytes[place].copy_from_slice(value);
         Bundle::from_bytes(&bytes)
     };
     assert_eq!(with(0..1, &[2]), Err(BundleError), "another version");
+
     let mut neutral = [0; 32];
     neutral[0] = 1;
     assert_eq!(

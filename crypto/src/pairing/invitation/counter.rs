@@ -54,6 +54,7 @@ impl CounterCode {
         if raw.len() > RAW_MAX_BYTES {
             return Err(InvitationError::TooLong);
         }
+
         let mut reader = Reader {
             rest: raw,
             error: InvitationError::CutShort,
@@ -61,11 +62,13 @@ impl CounterCode {
         if reader.u8()? != VERSION {
             return Err(InvitationError::Damaged);
         }
+
         let key = VerifyKey::from_bytes(reader.array()?);
         let ways = reader.ways_to_end(raw, VERSION, INVITATION_WAYS_MAX)?;
         if !key.is_usable() {
             return Err(InvitationError::Damaged);
         }
+
         Ok(CounterCode {
             raw: raw.to_vec(),
             key,

@@ -26,6 +26,7 @@ pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError>
     if text.len() > INVITATION_SEARCHED_MAX_BYTES {
         return Err(InvitationError::TooLong);
     }
+
     let mut nearest = (0, not_an_invitation(text.trim()));
     for (start, _) in text.match_indices(['a', 'A']) {
         let Some(rest) = [PREFIX, "ALLOD%3A"]
@@ -67,6 +68,7 @@ fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, (usize, InvitationError)> {
     let end = rest
         .find(|character| !is_base32(character) && !is_filler(character))
         .unwrap_or(rest.len());
+
     // The buffer never grows, since reallocating would leave the secret behind.
     let mut taken = Zeroizing::new(String::with_capacity(INVITATION_TEXT_MAX_BYTES));
     taken.push_str(PREFIX);
@@ -83,6 +85,7 @@ fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, (usize, InvitationError)> {
             Err(other) => error = other,
         }
     }
+
     // A non-Base32 character inside a word means damage, and not the end of the invitation.
     let is_inside_word = rest[end..].chars().take(2).any(char::is_alphanumeric);
     Err((

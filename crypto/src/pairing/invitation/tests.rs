@@ -66,6 +66,7 @@ fn an_invitation_reads_back_whatever_a_messenger_does_to_it() {
             "{}",
             *text
         );
+
         let wrapped: Vec<String> = text
             .as_bytes()
             .chunks(30)
@@ -124,6 +125,7 @@ fn unknown_ways_are_skipped_and_still_bound_by_the_hash() {
         Invitation::from_bytes(&with_ways(&unknown)).err(),
         Some(InvitationError::Newer { version: 2 })
     );
+
     let longer = [&IP4[..], &[0]].concat();
     for ways in [
         vec![(1, &IP4[..7])],
@@ -186,6 +188,7 @@ fn a_search_says_what_is_wrong_with_the_nearest_thing_to_an_invitation() {
     );
     let padded = |size_bytes: usize| format!("{text}{}", " ".repeat(size_bytes - text.len()));
     assert!(Invitation::find(&padded(INVITATION_SEARCHED_MAX_BYTES)).is_ok());
+
     for (sent, error) in [
         (
             " Hello".to_owned(),
@@ -232,6 +235,7 @@ fn every_shorter_text_is_cut_short() {
             );
         }
     }
+
     for length in 0..PREFIX.len() {
         assert!(
             matches!(
@@ -252,6 +256,7 @@ fn every_wrong_character_is_noticed() {
             if broken[place] == wrong {
                 continue;
             }
+
             broken[place] = wrong;
             let broken: String = broken.into_iter().collect();
             // A changed length field looks like truncation, but no change may yield a valid
@@ -286,6 +291,7 @@ fn one_invitation_has_one_text() {
                 "{extra}"
             );
         }
+
         // Only zeros are accepted as the padding bits of the last character.
         let last = text.chars().last().unwrap();
         for other in "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"
@@ -313,6 +319,7 @@ fn what_is_no_invitation_is_named_by_its_beginning() {
         error.to_string(),
         "this is not an invitation: it begins with \"https://exam\""
     );
+
     let begins = |text| match refused(text) {
         Some(InvitationError::NotAnInvitation { begins }) => begins,
         other => panic!("{other:?}"),
@@ -333,11 +340,13 @@ fn a_later_version_is_named_if_its_text_is_whole() {
         Some(InvitationError::Damaged),
         "its sum is version 1's"
     );
+
     raw[end..].copy_from_slice(&sum);
     assert_eq!(
         Invitation::from_bytes(&raw).err(),
         Some(InvitationError::Newer { version: 3 })
     );
+
     let text = format!("{PREFIX}{}", BASE32_NOPAD.encode(&raw));
     assert_eq!(refused(&text), Some(InvitationError::Newer { version: 3 }));
     raw[0] = 0;
@@ -355,10 +364,12 @@ fn a_text_longer_than_any_invitation_is_not_even_decoded() {
         unreachable!()
     };
     assert_eq!(name.len(), 247);
+
     let text = invitation(vec![longest.clone(); 4]).to_text();
     assert!(text.len() <= INVITATION_TEXT_MAX_BYTES && Invitation::parse(&text).is_ok());
     let too_long = Invitation::new([5; 32], vec![longest; 5], EXPIRES, &mut SeededRng::new(1));
     assert_eq!(too_long.err(), Some(AddressError::TooMany));
+
     let of_size =
         |size_bytes: usize| with_ways(&[(WAY_ADDRESS, &IP4), (9, &vec![0; size_bytes - 92])]);
     assert!(
@@ -391,6 +402,7 @@ fn addresses_that_cannot_be_dialled_stand_in_no_invitation() {
         make(vec![DialAddress { port: 0, ..ip4() }]),
         Err(AddressError::NoPort)
     );
+
     let long_label = "a".repeat(64);
     let long_name = [["a"; 127].join(".").as_str(), "b"].join(".");
     for name in [
@@ -410,6 +422,7 @@ fn addresses_that_cannot_be_dialled_stand_in_no_invitation() {
     ] {
         assert_eq!(make(vec![dns(name)]), Err(AddressError::HostName), "{name}");
     }
+
     let longest_name = ["a"; 127].join(".");
     assert_eq!(longest_name.len(), HOST_NAME_MAX_BYTES);
     for name in [
@@ -440,6 +453,7 @@ fn raw_bytes_with_an_address_that_cannot_be_are_damaged() {
             "byte {place} = {value}"
         );
     }
+
     let mut raw = good;
     let port = raw.len() - CHECKSUM_BYTES - 2;
     raw[port..port + 2].fill(0);

@@ -41,6 +41,7 @@ fn split(name: &str) -> (String, Option<&'static str>) {
             ),
         ))
     };
+
     let (stem, ending) = name
         .rsplit_once('.')
         .and_then(harmless)
@@ -50,6 +51,7 @@ fn split(name: &str) -> (String, Option<&'static str>) {
         "-",
     );
     let stem = stem[..stem.floor_char_boundary(STEM_MAX_BYTES)].trim_matches([' ', '.', '-']);
+
     let first = stem
         .split('.')
         .next()

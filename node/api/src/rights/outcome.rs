@@ -55,12 +55,14 @@ impl RightOutcomeJson {
             copies_remain,
             ..Self::default()
         };
+
         let Some(Outcome {
             done, kept, until, ..
         }) = &request.outcome
         else {
             return plain;
         };
+
         let right = request.body.right;
         let (awaited, dropped): (Vec<_>, Vec<_>) =
             covered.given_back.into_iter().partition(|_| copies_remain);
@@ -147,6 +149,7 @@ impl From<&SystemOutcome> for SystemPartJson {
                 })
                 .collect()
         };
+
         let kept = system.kept.iter().map(|one| KindKeptJson {
             kind: one.kind.to_string(),
             records: one.records,

@@ -41,10 +41,12 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Reply<Vec<A
         let Selector::Field(field) = selector else {
             continue;
         };
+
         let candidates = candidates(api, field).await?;
         if candidates.is_empty() {
             continue;
         }
+
         let fields = api.output(command::Get::new(candidates, None)).await?;
         let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
         let typed = fields
@@ -55,6 +57,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Reply<Vec<A
             Ok(alike) if ALSO_ME.contains(&alike.record.id.as_str()) => 1,
             _ => 2,
         });
+
         found.extend(best.map(|best| AlikeJson {
             selector: field.to_string(),
             path: best.path.clone(),
@@ -71,6 +74,7 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Reply<Vec<Path>> {
     let Some(schema) = Schema::of(kind) else {
         return Ok(Vec::new());
     };
+
     let mut candidates = Vec::new();
     let mut after = None;
     for _ in 0..PAGES_MAX {
@@ -95,11 +99,13 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Reply<Vec<Path>> {
                 paths.filter(|path| path != wanted && schema.is_called(&wanted.field, &path.field));
             candidates.extend(alike.map(Path::Field));
         }
+
         after = listing.next;
         if after.is_none() || candidates.len() >= CANDIDATES_MAX {
             break;
         }
     }
+
     candidates.truncate(CANDIDATES_MAX);
     Ok(candidates)
 }

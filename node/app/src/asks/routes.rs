@@ -48,6 +48,7 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
         mode,
         terms,
     } = request;
+
     let planned = PlannedAskJson {
         selectors,
         optional,
@@ -86,6 +87,7 @@ async fn asks(
             .await?,
         ));
     }
+
     api.answer(view::Asks {
         direction,
         only_open,
@@ -107,6 +109,7 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
         mode,
         terms,
     } = ask;
+
     let until = until
         .into_iter()
         .chain(lasts.map(|lasts| api.now().after(lasts)))
@@ -119,6 +122,7 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
         mode,
         terms,
     };
+
     api.answer(command::Ask {
         lending,
         optional,
@@ -136,6 +140,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
         preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
     }
+
     let under = if waits {
         terms::choice_for(&api, &ask.ask).await
     } else {
@@ -147,6 +152,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         Vec::new()
     };
     let values = convert_all(values);
+
     let mut detail = AskDetailJson {
         ask: ask.clone().into(),
         values,
@@ -155,6 +161,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         alike,
         agent: None,
     };
+
     if let Some(describe) = api.host.hooks.describe_ask {
         describe(&api, &ask, &mut detail).await?;
     }
@@ -172,6 +179,7 @@ async fn answer(
     {
         check(&api, &id).await?;
     }
+
     let until = read_optional_time(&request.until)?;
     let mode = request.mode.as_deref().map(read_mode).transpose()?;
     let only = match request.only {
@@ -185,10 +193,12 @@ async fn answer(
                 .collect()
         }
     };
+
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing"));
     }
+
     let lend = || command::AnswerAsk {
         ask: id.clone(),
         only: only.clone(),

@@ -48,6 +48,7 @@ pub async fn keep_checking(api: Api) {
             };
         }
     };
+
     let both = async {
         tokio::join!(checking, keep_looking(&api));
     };

@@ -38,10 +38,12 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
     if fingerprint.starts_with(gift::ID_PREFIX) {
         return invoice_original(&api, &fingerprint).await;
     }
+
     let file = store::find(&api, &fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
     let headers = headers(&file.name, file.size_bytes);
+
     // After an error the connection breaks off, so the caller sees that something is missing.
     let parts = stream::iter(0..file.parts()).then(move |number| {
         let api = api.clone();
@@ -67,6 +69,7 @@ async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
             .find(|field| field.path == format!("{record}/{name}"))
             .map(|field| &field.value)
     };
+
     let piece = |name| {
         if let Value::Scalar(Scalar::Bytes(bytes)) = value(name)? {
             Some(&bytes[..])
@@ -78,9 +81,11 @@ async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
     if bytes.is_empty() {
         return Err(NodeRefusal::NoFile {}.into());
     }
+
     let name = value("file_name")
         .ok_or(NodeRefusal::NoFile {})?
         .to_string();
+
     // The shop chose the name, and must not choose an ending that makes it a program.
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
     let name = safe_name_for(

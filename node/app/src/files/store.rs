@@ -77,6 +77,7 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
         }
         .into());
     }
+
     let file = File {
         fingerprint: fingerprint(bytes),
         name: safe_name_for(name, bytes),
@@ -86,6 +87,7 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     let protection = Arc::from(file.fingerprint.as_str());
     let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
+
     let kept = StoredFile {
         fingerprint: file.fingerprint.clone(),
         bytes: file.size_bytes,
@@ -123,6 +125,7 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
             input: Input::Typed(value),
         });
     }
+
     api.run(command::Set {
         items,
         about: Vec::new(),
@@ -190,6 +193,7 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     let cleanup = api.kept::<Cleanup>();
     let mut protected = cleanup.protected.lock().await;
     protected.retain(|protection| protection.strong_count() > 0);
+
     // This is taken before any record is read, since a file loses its protection only after its
     // record is written.
     let spared: Vec<Arc<str>> = protected.iter().filter_map(Weak::upgrade).collect();
@@ -204,6 +208,7 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
         }
         stored.extend(page);
     }
+
     stored.retain(|fingerprint| spared.iter().all(|other| **other != **fingerprint));
     for fingerprint in unnamed(api, stored.into_iter().collect()).await? {
         api.step(move |tx| Ok(files::remove(tx, &fingerprint)?))

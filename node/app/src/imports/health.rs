@@ -37,6 +37,7 @@ pub async fn merge(
     if file.format != Format::AppleHealth {
         return Ok(None);
     }
+
     let turn = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
     let left = with_index(api, |index| {
         let mut paths = Vec::new();
@@ -52,6 +53,7 @@ pub async fn merge(
     while !load.left.is_empty() {
         load = api.step(|tx| load.next_step(tx)).await?;
     }
+
     let read = std::mem::take(&mut file.records);
     let name = name.to_owned();
     let merged = blocking(move || {

@@ -245,6 +245,7 @@ pub fn strip_origins(records: &mut Records) {
             ]
             .contains(&name)
         };
+
         records.edit(|_, item| {
             item.fields
                 .retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
@@ -273,11 +274,13 @@ fn leave_out_kinds(
     if !unwanted.is_empty() {
         records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
     }
+
     // A summary of payments that is lent must stay what the person saw, and Allod writes it again
     // for each ask.
     if kinds.iter().any(|kind| kind.as_str() == "summary") {
         records.retain_items(|item| !Summary::is_record(&item.record));
     }
+
     unwanted
         .into_iter()
         .map(|(kind, reason)| Skipped {
@@ -355,6 +358,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
             after: None,
         })
         .await?;
+
     // A new import could make the short id ambiguous between two pages.
     let import = all.import.import.long();
     while all.next.is_some() {
@@ -368,6 +372,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         all.removed += page.removed;
         all.restored += page.restored;
         all.kept += page.kept;
+
         hold_back(
             &mut all.held_back,
             &mut all.held_back_more,
@@ -377,6 +382,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         all.import = page.import;
         all.next = page.next;
     }
+
     remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
     books::forget(api).await;

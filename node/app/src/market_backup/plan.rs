@@ -216,6 +216,7 @@ impl From<FormerChoice> for Plan {
         for market in &former.deleting {
             plan.replica(market);
         }
+
         if let Some(market) = &former.market {
             let version = Version::first(since);
             plan.replica(market).stored = at.map(|at| Stored {

@@ -254,6 +254,7 @@ async fn upload(
         let Some(backup) = snapshot::within(api, max_bytes).await? else {
             break;
         };
+
         let size_bytes = backup.bytes.len();
         match place
             .client

@@ -79,6 +79,7 @@ pub async fn keep_up(api: Api) {
     if api.host.shard.is_none() {
         return;
     }
+
     let mut shared = api.event_buffer().changes.shared();
     let mut known = None;
     loop {

@@ -70,6 +70,7 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
             return Err(NodeRefusal::SellerUnproven {}.into());
         }
     }
+
     if !ours.iter().any(|known| known.access() == market.access()) {
         confirm(
             &Client::new(environment, &market.access()),
@@ -115,6 +116,7 @@ async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
         }
         answer => answer.map_err(|error| error.at(market))?,
     };
+
     match MarketUrl::parse(&about.url) {
         Some(own) if own == *market => Ok(()),
         Some(own) => Err(NodeRefusal::MarketElsewhere {
@@ -147,6 +149,7 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
     if sells.is_empty() != areas.is_empty() {
         return Err(bad("both"));
     }
+
     if request
         .proxy
         .as_deref()
@@ -154,6 +157,7 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
     {
         return Err(NodeRefusal::BadProxy {});
     }
+
     Ok(Market {
         url,
         proxy: request.proxy,
@@ -186,11 +190,13 @@ mod tests {
             without_login("socks5://ana:p@ss@127.0.0.1:9050"),
             "socks5://127.0.0.1:9050"
         );
+
         let is_proxy = |url| is_proxy(allod_core::computer::COMPUTER, url);
         assert!(
             is_proxy("socks5://ana:secret@127.0.0.1:9050")
                 && is_proxy("http://proxy.example:3128/")
         );
+
         for bad in [
             "socks4://127.0.0.1:9050",
             "127.0.0.1:9050",

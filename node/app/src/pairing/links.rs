@@ -56,6 +56,7 @@ mod tests {
         ] {
             assert_eq!(read_app(typed).unwrap(), read);
         }
+
         let long = format!("app.example/{}", "a".repeat(APP_MAX_BYTES));
         for typed in [
             "",

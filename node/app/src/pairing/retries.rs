@@ -89,6 +89,7 @@ impl Retries {
                     .iter_mut()
                     .for_each(|retry| retry.end(State::Restored, now));
             }
+
             all.expire(now);
             let output = work(&mut all, now);
             if all != before {
@@ -110,6 +111,7 @@ impl Retries {
             };
             self.0.remove(ended);
         }
+
         self.0.push(Retry {
             id,
             scanned: now,
@@ -130,6 +132,7 @@ impl Retries {
         let State::Trying(code) = &retry.state else {
             return None;
         };
+
         retry.changed = now;
         retry.tries += 1;
         Some(code.clone())

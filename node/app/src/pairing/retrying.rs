@@ -48,6 +48,7 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
             "must be a counter code that a person scanned",
         ));
     }
+
     check_consent(&api, &scanned, &markets).await?;
     let code = Agreed {
         text: scanned.to_text(),
@@ -59,6 +60,7 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
         }
         .into());
     }
+
     wake(&api);
     Ok(DoneJson::done())
 }
@@ -81,6 +83,7 @@ async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
         };
         let scanned = Time(retry.scanned);
         let until = Time(retry.until());
+
         listed.push(RetryJson {
             id: retry.id,
             state: state.into(),
@@ -124,6 +127,7 @@ pub async fn keep_trying(api: Api) {
     if api.is_company() {
         return;
     }
+
     let work = api.kept::<Work>();
     let trying = async {
         loop {
@@ -181,6 +185,7 @@ async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
     } else {
         WordsAre::Different
     };
+
     let confirmed = api
         .output(command::Confirm {
             id: pairing.id,

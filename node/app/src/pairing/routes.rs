@@ -67,6 +67,7 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
             "must be from a second to a hundred years",
         ));
     }
+
     let required = selectors(&ask.selectors)?;
     let optional = selectors(&ask.optional)?;
     let mode = read_mode_for(ask.mode.as_deref(), [&required, &optional])?;
@@ -153,6 +154,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     if request.device {
         devices::check_person(&api)?;
     }
+
     let lifetime = request
         .expires_s
         .map_or(INVITATION_LIFETIME, Duration::from_secs);
@@ -168,6 +170,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     if request.device {
         devices::begin(&api, id);
     }
+
     let link = link(app.as_deref(), &text);
     Ok(InvitedJson {
         id: id.long(),
@@ -190,6 +193,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     if let Some(scanned) = &scanned {
         allow_dialling(&api, scanned, &request.markets).await?;
     }
+
     let explain = |failure| {
         scanned.iter().fold(failure, |failure, code| {
             explained(failure, code, api.platform())
@@ -205,12 +209,14 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     if request.device {
         devices::begin(&api, pairing.id);
     }
+
     if let Some(Scanned::Code(code)) = &scanned
         && pairing.ended.is_none()
     {
         // She now decides herself, and an earlier scan must not overrule her no.
         retrying::remove(&api, id_of(&code.to_text())).await?;
     }
+
     let error = pairing
         .ended
         .clone()
@@ -266,6 +272,7 @@ async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply
         let shown = api.kept::<LastViews>().last(id, PairingStage::Open);
         devices::mark(&api, id, shown.person.ok_or(Refusal::NoSuchPairing {})?).await?;
     }
+
     Ok(view(
         &api,
         api.output(command::Confirm { id, words }).await?,
@@ -281,6 +288,7 @@ mod tests {
         let id = InvitationId::from_bytes([0xa7; 16]);
         let long = id.long();
         assert_eq!(InvitationId::whole(&long), Some(id));
+
         for text in [
             &long[..long.len() - 1],
             &format!("{long}0"),
@@ -320,10 +328,12 @@ mod tests {
             shown.last(id, PairingStage::Waiting).stage,
             PairingStage::Waiting
         );
+
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);
         assert_eq!(shown.last(id, PairingStage::Comparing).words, ["abaca"]);
+
         for number in 0..PAIRINGS_SHOWN_MAX {
             shown.keep(
                 InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]),

@@ -17,6 +17,7 @@ pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> R
     if unknown.is_empty() && api.platform() == Platform::Phone {
         return Err(NodeRefusal::CodeNotForPhones {}.into());
     }
+
     unknown.retain(|url| {
         !agreed
             .iter()
@@ -26,6 +27,7 @@ pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> R
         let ours = api.output(Markets::List).await?;
         unknown.retain(|url| ours.iter().all(|market| market.url != *url));
     }
+
     let markets = unknown
         .iter()
         .map(MarketUrl::as_str)
@@ -53,6 +55,7 @@ pub fn explained(failure: Failure, scanned: &Scanned, platform: Platform) -> Fai
     if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
         return failure;
     }
+
     match invitation_markets(scanned, platform).join(", ") {
         markets if is_code && !markets.is_empty() => {
             NodeRefusal::CodeSilentAtMarkets { markets }.into()

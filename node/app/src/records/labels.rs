@@ -42,6 +42,7 @@ pub async fn remember(api: &Api, mut new: Vec<(Kind, FieldName, String)>) -> Rep
     if new.is_empty() {
         return Ok(());
     }
+
     let add = move |Labels(labels): &mut Labels| {
         for (kind, field, label) in new {
             if labels.len() < LABELS_MAX {
@@ -60,6 +61,7 @@ pub async fn forget_unused(api: &Api, of: Option<&Kind>) -> Reply<()> {
     if labels.is_empty() {
         return Ok(());
     }
+
     let unused = with_index(api, move |index| {
         labels.retain(|(kind, field), _| !index.has_field(kind.as_str(), field.as_str()));
         labels

@@ -58,6 +58,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
         }
         items.push(set_item(item, lang)?);
     }
+
     let is_written = |(record, _): &&(_, String)| {
         items
             .iter()
@@ -67,6 +68,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     if !written_about.is_empty() {
         api.run(NoOthers(written_about)).await?;
     }
+
     let gets_number = |path: &&FieldPath| {
         api.is_company()
             && path.field.as_str() == NUMBER
@@ -106,6 +108,7 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let Some(criteria) = &item.concluded else {
         return Ok(None);
     };
+
     let path = field_path(&format!("{}{CONCLUDED}", item.path))?;
     let mut about = item.about.clone();
     if about.is_none() {
@@ -117,6 +120,7 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
             .await?;
         about = fields.and_then(|mut fields| fields.pop()?.about);
     }
+
     if criteria.trim().is_empty()
         || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str()))
     {
@@ -125,6 +129,7 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
         }
         .into());
     }
+
     Ok(Some(SetItem {
         path,
         explicit: None,
@@ -155,6 +160,7 @@ fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
             ));
         }
     };
+
     Ok(SetItem {
         path,
         explicit,
@@ -232,6 +238,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing"));
     }
+
     if from.is_none()
         && let Some(read) = api.host.hooks.read
         && let Some(fields) = read(&api, &paths).await?
@@ -249,6 +256,7 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
         Some(text) => kind = Some(read_kind(&text)?),
         None => {}
     }
+
     let page = page(request.limit, request.after)?;
     api.answer(command::List {
         kind,
@@ -268,6 +276,7 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
             page.of(versions, |view| view.version.to_string()),
         ));
     }
+
     api.answer(view::History {
         path: field_path(&request.path)?,
         page,
@@ -279,6 +288,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let kind = record_of(path.clone()).kind;
     let (removed, who) = api.run(command::Remove { path }).await?;
+
     // The removal is durable, so the answer must not say that it failed. A later cleanup takes what
     // is left.
     if let Err(failure) = remove_traces(&api, Some(kind)).await {
@@ -287,6 +297,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
             "the traces of a removed record are removed later"
         );
     }
+
     let backup_until = match api.host.hooks.backup_until {
         Some(backup_until) => backup_until(&api).await.map(Time),
         None => None,
@@ -312,6 +323,7 @@ async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     if api.is_company() && request.after.is_none() {
         api.run(allod_protocol::sharing::audit::Exported).await?;
     }
+
     let page = api
         .answer(view::Export {
             kind,
@@ -354,6 +366,7 @@ mod tests {
                 }
             };
         let french = Lang::French;
+
         for (path, word, typed, expected, value) in [
             (
                 "contact/me/birthday",
@@ -378,6 +391,7 @@ mod tests {
                 "{typed}"
             );
         }
+
         for (value, expected) in [
             ("42", Type::Integer),
             ("true", Type::Boolean),

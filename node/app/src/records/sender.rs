@@ -55,6 +55,7 @@ pub async fn sender(api: &Api) -> Reply<Sender> {
     if address.iter().any(String::is_empty) {
         address.clear();
     }
+
     // Any other text in this field may be private, and gives the company no way to answer.
     let email = Some(own("email").trim().to_owned())
         .filter(|email| is_email(email))

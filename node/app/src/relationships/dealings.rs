@@ -56,6 +56,7 @@ async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
             .retain(|view| view.wish.is_some() || view.ended.is_some());
         newest.items.extend(api.output(offers::Standing).await?);
     }
+
     let theirs = |view: OwnView| {
         let at = Time(view.chosen_by.iter().find(|by| by.person == person)?.at);
         Some(ChosenOfferJson {
@@ -115,6 +116,7 @@ async fn lent_values(
         live: Vec::new(),
         is_cut,
     };
+
     for loan in read.into_iter().flat_map(|person| person.loans) {
         if loan.mode == Mode::Reference {
             answer.live.extend(to_texts(loan.selectors));

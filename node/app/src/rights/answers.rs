@@ -29,6 +29,7 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
             .probable
             .retain(|one| !answer.include.contains(&one.record));
     }
+
     let answered = carry_out(&api, answer).await?;
     let left_out = guesses.probable;
     let left_out_more = Some(guesses.more).filter(|more| *more > 0);
@@ -56,6 +57,7 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
         step,
         explanation,
     };
+
     if answer.by_hand {
         if !answer.keep.is_empty() || answer.until.is_some() || !answer.include.is_empty() {
             return Err(bad_parameter(
@@ -65,12 +67,14 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
         }
         return api.answer(reply).await;
     }
+
     if answer.include.len() > SELECTORS_MAX {
         return Err(bad_parameter(
             "include",
             &format!("has more than {SELECTORS_MAX} records"),
         ));
     }
+
     let records = answer
         .include
         .iter()
@@ -95,6 +99,7 @@ async fn preview_right(
     let Some(plan) = api.output(fulfil::Preview(id.clone())).await? else {
         return Ok(RightPreviewJson::default());
     };
+
     let asker = api.output(Gather(id)).await?;
     let customer = asker.chosen.clone().number();
     let unidentified = customer.is_none() && asker.chosen.name.is_none();
@@ -104,6 +109,7 @@ async fn preview_right(
         old: one.old.as_ref().map(json::to_json),
         new: json::to_json(&one.new),
     });
+
     Ok(RightPreviewJson {
         touches: (!plan.is_only_words).then(|| convert_all(&plan.outcome.done)),
         corrections: corrections.collect(),

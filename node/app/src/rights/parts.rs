@@ -70,6 +70,7 @@ fn field(
             },
             Ok,
         );
+
     Ok((
         name,
         value.map_err(|error| Refusal::bad_value(&path(), &error))?,
@@ -99,6 +100,7 @@ pub async fn put_part(
     if page == Some(0) {
         return Err(bad_parameter("page", "begins at 1"));
     }
+
     let records = records
         .into_iter()
         .map(read_record)
@@ -121,6 +123,7 @@ pub async fn put_part(
             ground,
         })
     };
+
     let kept = kept
         .into_iter()
         .map(keeps)
@@ -135,6 +138,7 @@ pub async fn put_part(
         erased,
         kept,
     };
+
     Ok(WaitingForJson {
         waiting_for: api.output(put).await?,
     })

@@ -50,6 +50,7 @@ pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Reply<Option<Gues
     let Some(clues) = asker.clues else {
         return Ok(None);
     };
+
     let mut all = with_index(api, move |index| {
         guesses(index, &clues, &asker.paths, sought)
     })
@@ -79,6 +80,7 @@ async fn of_other_customers(
         let Standing::Offered(id, _) = standing else {
             continue;
         };
+
         let owner = api
             .output(ReadPeople {
                 people: vec![id],
@@ -155,6 +157,7 @@ fn is_covered(record: &str, fields: &Value, paths: &[String]) -> bool {
     let Ok(RecordPath { kind, id }) = record.parse() else {
         return false;
     };
+
     let is_asked = |field: &str| {
         paths
             .iter()
@@ -184,6 +187,7 @@ fn candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
             Sort::Postcode => continue,
         };
         records.extend(found);
+
         // A common name has more records than one look-up returns.
         for postcode in clues
             .iter()
@@ -209,6 +213,7 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
     let postcodes = of(&["postcode", "postal", "zip"]);
     let has_postcode =
         |clue: &&Clue| clue.sort == Sort::Postcode && postcodes.contains(&clue.text.trim());
+
     // For each thing that is the same, whether all clues that say so are the asker's own word.
     let mut found: BTreeMap<SameWord, bool> = BTreeMap::new();
     let mut note = |same, is_own_word: bool| *found.entry(same).or_insert(true) &= is_own_word;
@@ -251,6 +256,7 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
                     },
                     *is_own_word,
                 );
+
                 if is_whole {
                     for postcode in clues.iter().filter(has_postcode) {
                         note(
@@ -263,6 +269,7 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
             _ => {}
         }
     }
+
     // A weaker likeness of the name says nothing new, unless it rests on the company's word and the
     // stronger does not.
     let weaker = [
@@ -278,6 +285,7 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
             found.remove(&weak);
         }
     }
+
     let mut evidence = Vec::from_iter(
         found
             .into_iter()

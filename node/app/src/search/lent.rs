@@ -47,6 +47,7 @@ impl LentSearch {
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
         let wanted = key(&self.text);
         let mut found = Vec::new();
+
         for record in &listed.items {
             for path in record
                 .fields
@@ -59,6 +60,7 @@ impl LentSearch {
                 else {
                     continue;
                 };
+
                 let text = key(&view.value.to_string());
                 let begins_a_word =
                     |start: &str| text.split(' ').any(|word| word.starts_with(start));
@@ -90,6 +92,7 @@ impl LentSearch {
                 break;
             }
         }
+
         found.sort_by_key(|(length, _)| *length);
         let has_more = found.len() > skip.saturating_add(limit);
         let paths = found
@@ -102,6 +105,7 @@ impl LentSearch {
             purpose: self.purpose,
             reason: String::new(),
         };
+
         let fields = api
             .output(command::Get {
                 paths,

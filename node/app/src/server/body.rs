@@ -70,6 +70,7 @@ async fn read<F: Future<Output = Failure>>(
     if body.size_hint().lower() > size_max_bytes as u64 {
         return Err(too_large());
     }
+
     let mut whole: Zeroizing<Vec<u8>> = Zeroizing::default();
     loop {
         let frame = tokio::select! {
@@ -81,6 +82,7 @@ async fn read<F: Future<Output = Failure>>(
             deadline.set(too_slow());
         }
         let Some(frame) = frame else { return Ok(whole) };
+
         let frame = frame.map_err(|error| NodeRefusal::BadBody {
             why: error.to_string(),
         })?;
@@ -90,6 +92,7 @@ async fn read<F: Future<Output = Failure>>(
         if whole.len() + data.len() > size_max_bytes {
             return Err(too_large());
         }
+
         if whole.capacity() - whole.len() < data.len() {
             // A vector that grows by itself would leave its old bytes unwiped.
             let mut larger = Zeroizing::new(Vec::with_capacity(2 * whole.len() + data.len()));

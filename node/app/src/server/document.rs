@@ -94,6 +94,7 @@ impl QueryField {
         if let Some(first) = schema["type"].get(0) {
             schema["type"] = first.clone();
         }
+
         let is_required = request["required"]
             .as_array()
             .is_some_and(|names| names.contains(&name.into()));
@@ -173,6 +174,7 @@ impl Entry {
             response["headers"][name] =
                 json!({ "schema": { "type": kind }, "description": meaning });
         }
+
         if route.is_upload {
             operation["requestBody"] = request_body(
                 "application/octet-stream",
@@ -206,6 +208,7 @@ impl Entry {
                 // An empty text counts as none.
                 schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
             }
+
             Parameter {
                 name,
                 r#in: place,
@@ -215,6 +218,7 @@ impl Entry {
                 description,
             }
         };
+
         let parts = self.route.parts.iter().map(|name| {
             let place = if self.route.has_segment(name) {
                 Place::Path
@@ -223,6 +227,7 @@ impl Entry {
             };
             parameter(name, place, true, schema_of([Type("string"), MinLength(1)]))
         });
+
         let headers = self
             .route
             .headers
@@ -235,6 +240,7 @@ impl Entry {
                     schema_of([Type("string"), Description(meaning)]),
                 )
             });
+
         let query = self.query.iter().map(|field| {
             parameter(
                 &field.name,
@@ -264,6 +270,7 @@ pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused:
         operation["responses"]["default"] = error.clone();
         paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
     }
+
     // Only the types of requests refuse unknown members.
     for (owner, request) in
         members(&mut schemas, "").filter(|(_, schema)| schema["additionalProperties"] == false)
@@ -271,6 +278,7 @@ pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused:
         members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
         combine(request, owner);
     }
+
     [&mut paths, &mut schemas]
         .into_iter()
         .filter_map(Value::as_object_mut)

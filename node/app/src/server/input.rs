@@ -148,6 +148,7 @@ fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), F
         Some((_, text)) => Ok(text.to_owned()),
         None => query.required(name),
     };
+
     let parts = entry
         .route
         .parts
@@ -234,6 +235,7 @@ impl Parameters {
             Some("array") => Some(self.all(name).into()),
             _ => self.one(name)?.map(Value::String),
         };
+
         match (value, schema["enum"].as_array()) {
             (None, _) if *is_required => Err(bad_parameter(name, "is missing")),
             (Some(word), Some(words)) if !words.contains(&word) => {

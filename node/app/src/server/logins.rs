@@ -141,6 +141,7 @@ mod tests {
                 "{request}"
             );
         }
+
         let split = json!({"text": "Pay to DE89 3704, then 0044 0532 and at last 0130 00"});
         assert_eq!(accounts_in(&split), [ACCOUNT]);
         assert_eq!(
@@ -167,12 +168,14 @@ mod tests {
                 "{text}"
             );
         }
+
         for text in [
             "RIB : 20041 01005 0500013M026 07",
             "Appelez le 04 72 00 00 00 ou le 06 12 34 56 78, colis 6A123",
         ] {
             assert_eq!(accounts_in(&json!(text)), [""; 0], "{text}");
         }
+
         // Monaco's IBANs hold a RIB too, and a company there must be able to name its own.
         assert_eq!(
             accounts_in(&json!("MC58 1122 2000 0101 2345 6789 030")),

@@ -81,6 +81,7 @@ impl Routes {
             .ok()
             .and_then(|method| MethodFilter::try_from(method).ok());
         self.entries.push(Arc::clone(&entry));
+
         // Extracting the parts alone would copy them, and with them a large body.
         let serve = move |api: Api, request: axum::extract::Request| async move {
             let (parts, _) = request.into_parts();

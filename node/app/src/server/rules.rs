@@ -228,6 +228,7 @@ pub(super) fn constrain(schema: &mut Value, owner: &str, name: &str) {
     {
         schema.remove("default");
     }
+
     // A list of types means that `null` is one of them.
     if schema["type"].is_array()
         && let Some(Value::Array(words)) = schema.get_mut("enum")

@@ -71,6 +71,7 @@ fn context() -> Value {
         "clauses": { "@id": "allod:clauses", "@container": "@list" },
         "signatures": { "@id": "allod:signatures", "@container": "@list" },
     });
+
     for term in OWN_TERMS {
         context[term] = format!("allod:{term}").into();
     }
@@ -113,6 +114,7 @@ fn signatures(
     let steps = negotiation
         .iter()
         .flat_map(|one| one.steps.iter().zip(one.statements(parties)));
+
     for (round, (step, statement)) in steps.enumerate() {
         let about = format!("{:?}", step.verb).to_lowercase();
         add(
@@ -123,6 +125,7 @@ fn signatures(
             &statement,
             &step.signature,
         );
+
         if let Some(by) = &step.domain {
             let vouched = DomainSignature::statement(&by.domain, parties, &statement);
             add(
@@ -135,6 +138,7 @@ fn signatures(
             );
         }
     }
+
     let statement = receipt::statement(loan, recipients);
     for (side, signature) in signatures.iter().enumerate() {
         if let Some(signature) = signature {
@@ -209,6 +213,7 @@ pub fn linked_data(receipt: &Receipt) -> Value {
     let moment = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
     let described =
         |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, &facts) });
+
     let notes = [
         (negotiation.is_none(), "receipt-unsigned"),
         (
@@ -224,6 +229,7 @@ pub fn linked_data(receipt: &Receipt) -> Value {
         (true, "receipt-limits"),
         (negotiation.is_some(), "receipt-how"),
     ];
+
     let notes = notes
         .into_iter()
         .filter(|note| note.0)
@@ -247,6 +253,7 @@ pub fn linked_data(receipt: &Receipt) -> Value {
     } else {
         "receipt-kept"
     };
+
     let mut process = json!({
         "@type": "dpv:Process",
         "dpv:hasPurpose": [{ "@id": format!("dpv:{}", loan.purpose) }],
@@ -272,15 +279,18 @@ pub fn linked_data(receipt: &Receipt) -> Value {
         "mode": loan.mode.as_str(),
         "from": moment(loan.not_before),
     });
+
     if let Some(until) = loan.not_after {
         process["until"] = moment(until);
     }
+
     let mut controller = json!({
         "@id": company, "@type": "dpv:DataController", "dpv:hasName": holder, "key": hex(&parties.company.key),
     });
     if let Some(by) = domain {
         controller["domain"] = by.domain.as_str().into();
     }
+
     json!({
         "@context": context(),
         "@id": format!("urn:allod:receipt:{}", loan.grant.long()),

@@ -127,6 +127,7 @@ async fn list_proposals(
     let state = request.state.map(Into::into);
     let peer = peer(&api, request.who).await?;
     let page = page(request.limit, request.after)?;
+
     // A name is one shard's own.
     let others = if peer.is_some() {
         Others::default()

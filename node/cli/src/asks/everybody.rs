@@ -37,6 +37,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         terms,
         ..
     } = args.request.into_request(String::new())?;
+
     let request = AskEverybody {
         selectors,
         purpose,
@@ -48,6 +49,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         terms,
         dry_run: true,
     };
+
     let consent = args
         .consent
         .or(args.dry_run)
@@ -61,6 +63,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
             consent.confirm("ask-everybody-confirm").await?;
         }
     }
+
     let mut answer = session.json(request.dry_run(args.dry_run)).await?;
     for looks in 0.. {
         if answers::read::<RoundJson>(&answer)?.state != RoundState::Running {
@@ -72,6 +75,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         sleep(LOOK_EVERY).await;
         answer = session.json(ShowAskRound::new()).await?;
     }
+
     let round: RoundJson = answers::read(&answer)?;
     if round.state == RoundState::Stopped {
         return Err(CliError::failed(
@@ -79,6 +83,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
             msg!("ask-everybody-stopped", count = round.asked),
         ));
     }
+
     json_or_show(&answer, |round| print_lines(lines(&round)))?;
     if args.dry_run {
         Ok(())

@@ -75,6 +75,7 @@ pub async fn mcp(session: &Session, args: McpArgs) -> Done {
     if !socket.exists() && !socket.parent().is_some_and(Path::exists) {
         return Err(Refusal::NoAgent { name: args.name }.into());
     }
+
     let client = Client::at(socket);
     // The first call tells the page that the program was set up right. The node may also be started
     // later.
@@ -142,6 +143,7 @@ impl ServerHandler for Server {
         if self.tools.iter().all(|tool| tool.name != call.name) {
             return Err(ErrorData::invalid_params("There is no such tool.", None));
         }
+
         let error = match forward(
             &self.client,
             &call.name,
@@ -158,6 +160,7 @@ impl ServerHandler for Server {
             Err(_) => NOT_RUNNING.json(),
         };
         let mut result = CallToolResult::structured_error(error);
+
         // Some clients check structured content against the output schema even in an error, and
         // would hide the text.
         result.structured_content = None;
@@ -205,6 +208,7 @@ fn tools() -> Vec<Tool> {
     let only = |key: &str, schema: Value| object(json!({ key: schema }), &[key]);
     let values = only("values", list(texts(&["field", "value", "at", "source"])));
     let given_back = only("given_back", list(text.clone()));
+
     let tool = |name: &str, title: &str, description: &str, input: Value, output: Value| {
         let tool = json!({
             "name": name, "description": description, "inputSchema": input, "outputSchema": output,
@@ -215,6 +219,7 @@ fn tools() -> Vec<Tool> {
         });
         serde_json::from_value(tool).expect("these are the members of a tool")
     };
+
     vec![
         tool(
             "ask",

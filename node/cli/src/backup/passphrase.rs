@@ -50,6 +50,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     if Settings::shard_of(&session.home).is_some() {
         return Err(NodeRefusal::VaultInDatabase {}.into());
     }
+
     let mut request = ChangePassphrase::new();
     // Check that the new passphrase has a source before the person types anything.
     let new_source = Source::find_new(
@@ -87,6 +88,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     let client = session
         .client
         .having_read_a_file(matches!(new_source, Some(Source::File(_))));
+
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
             allod_home::set_by_phrase(
@@ -106,6 +108,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         }
         (outcome, _) => outcome.explained(session)?,
     };
+
     let done = if args.no_passphrase {
         "passphrase-removed"
     } else {

@@ -81,6 +81,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         .transpose()?;
     let new_passphrase = args.passphrase.source()?;
     let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
+
     let (opened, shown, size_bytes) = match from_file {
         Some(opened) => opened,
         None => {
@@ -98,6 +99,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         }
     };
     let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
+
     let options = RestoreOptions {
         home: session.home.clone(),
         engine: match args.engine {
@@ -116,6 +118,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let waiting = ReviewJson::from(waiting);
     let home = session.home.display().to_string();
     let at = known_time(restored.at);
+
     end_if_json(&RestoredJson {
         home: &home,
         node: &restored.node,
@@ -125,6 +128,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         peers: restored.peers,
         review: is_company.then_some(&waiting),
     })?;
+
     let facts = facts!(
         name = &restored.name,
         home,
@@ -140,6 +144,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     if restored.peers > 0 {
         say(msg!("restore-suspended", ..facts))?;
     }
+
     say(msg!("restore-old-node", ..facts))?;
     say_apart("init-next")
 }
@@ -162,6 +167,7 @@ fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>)
         }
         (None, None) => {}
     }
+
     say_apart("review-restore-trial")?;
     say_apart("review-restore-next")?;
     say_apart(site.map_or_else(
@@ -185,6 +191,7 @@ async fn open_file(
         if about.is_dir() {
             return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
         }
+
         Ok((
             read_backup(Box::new(CountingFile(file, count)) as Input, &shown)?,
             shown,

@@ -144,6 +144,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             "wishes-column-sent" => wish.markets.iter().chain(&wish.sent_to).join(", "),
         }
     })?;
+
     for wish in &wishes {
         let unfinished = wish.choice.iter().filter(|choice| {
             choice.state != ChoiceState::Lent && choice.state != ChoiceState::Noted
@@ -153,6 +154,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             print(&labelled(short_form(&wish.intent), line))?;
         }
     }
+
     note_more(pages.rest());
     Ok(())
 }
@@ -227,6 +229,7 @@ fn need(preview: &WishPreviewJson) -> Vec<String> {
             utc_day(&format!("{}T00:00:00Z", preview.last_day)),
         ),
     ];
+
     rows.extend(
         preview
             .tells
@@ -253,6 +256,7 @@ async fn send(session: &Session, args: SendArgs) -> Done {
         ..to
     );
     let warning = (!preview.published_at.is_empty()).then(|| translate(published));
+
     // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {
         let mut lines = vec![translate(msg!("wishes-leaves-peer", ..to))];
@@ -264,6 +268,7 @@ async fn send(session: &Session, args: SendArgs) -> Done {
     } else if let Some(warning) = warning {
         remark_line(&warning);
     }
+
     let answer = session
         .json(SendWish::new(&args.telling.intent, request))
         .await?;
@@ -271,6 +276,7 @@ async fn send(session: &Session, args: SendArgs) -> Done {
     if let Some(letter) = &sent.letter {
         return write_letter(session, &args, letter).await;
     }
+
     end_if_json(&answer)?;
     say_told(&sent.told)?;
     say(msg!("wishes-next-list", ..to))
@@ -289,6 +295,7 @@ async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Do
         &[],
     )?;
     let via = WishChannel::Letter.into();
+
     end_if_json(&WishSentJson {
         via,
         files: files.clone(),
@@ -299,6 +306,7 @@ async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Do
     if !who.is_confirmed() {
         say_how_to_address(&who);
     }
+
     say(msg!(
         "wishes-letter-written",
         id = &args.telling.intent,

@@ -185,6 +185,7 @@ fn tariff(tariff: &TariffJson) -> Option<String> {
     if tariff.kwh.is_none() && tariff.monthly.is_zero() {
         return None;
     }
+
     let price = |number: &OfferNumber| facts!(price = locale().money(number.0, &tariff.currency));
     let fixed = [
         ("wishes-price-once", &tariff.once),
@@ -213,6 +214,7 @@ fn tariff(tariff: &TariffJson) -> Option<String> {
         };
         translate(msg!("wishes-price-rate", when, ..price(&rate.kwh)))
     });
+
     Some(
         parts
             .map(|(id, number)| translate(msg!(id, ..price(number))))
@@ -282,6 +284,7 @@ fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
         }
         _ => plain(&value_text(value)),
     };
+
     match known {
         Some(fact) => labelled(fact.label(lang()), value),
         None => translate(msg!("wishes-offer-adds", name = quotable(name), value)),

@@ -196,6 +196,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     };
     let OfferIdJson { offer } = session.answer(request).await?;
     let facts = facts!(offer, from = args.from, id = args.intent);
+
     say(msg!(
         if args.current {
             "wishes-typed-current"
@@ -219,10 +220,12 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     if let Some(next) = pages.rest() {
         answer["next"] = next.into();
     }
+
     let comparison: ComparisonJson = json_or(&answer)?;
     for offer in &comparison.items {
         print(&format!("{}\n", lines::offer(offer).join("\n")))?;
     }
+
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     print_lines(comparison.usage.iter().map(lines::usage))?;
     print_lines(
@@ -239,11 +242,13 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     if comparison.blocked > 0 {
         say(msg!("wishes-left-out", ..facts))?;
     }
+
     print_lines(comparison.wish.choice.iter().map(lines::choice))?;
     let is_open = !comparison.wish.has_ended();
     if comparison.items.is_empty() {
         say(msg!("wishes-offers-none", ..facts))?;
     }
+
     match comparison
         .items
         .iter()
@@ -253,6 +258,7 @@ async fn list(session: &Session, args: ListArgs) -> Done {
         false if is_open && comparison.items.len() < 2 => say(msg!("wishes-next-type", ..facts))?,
         _ => {}
     }
+
     note_more(pages.rest());
     Ok(())
 }
@@ -269,11 +275,13 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
         .call(PreviewChoice::new(&args.offer, request.clone()))
         .await?;
     check_revealed(&preview, &args)?;
+
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
         let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
         confirmed(args.consent, &what_leaves(&preview), question).await?;
     }
+
     request.wish = Some(preview.wish);
     request.digest = Some(preview.digest);
     let choice = session
@@ -297,6 +305,7 @@ fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
     else {
         return Ok(());
     };
+
     // `--only` also limits what is lent, so the hint names all that would have been.
     let lent = if args.only.is_empty() {
         &preview.offer.asks
@@ -335,6 +344,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     );
     let mut lines = lines::offer(offer);
     lines.extend(buying::estimates([offer]).into_iter().map(translate));
+
     if offer.is_typed() {
         lines.extend([
             translate(msg!("wishes-typed-untold", ..facts)),
@@ -342,6 +352,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
         ]);
         return lines;
     }
+
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
         (true, true) => "wishes-lends-nothing",
         (true, false) => "wishes-lends-none-named",
@@ -357,6 +368,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     if let Some(name) = &preview.introduced_as {
         lines.push(translate(msg!("wishes-introduced", name, ..facts)));
     }
+
     let notes = [
         ("wishes-learns-met", !offer.requires.is_empty()),
         ("wishes-asks-site", preview.site.is_some()),
@@ -369,6 +381,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
             ..lines::revealed(offer, one)
         )));
     }
+
     lines.extend(preview.watched.iter().map(|one| {
         translate(msg!(
             "wishes-watched",

@@ -214,6 +214,7 @@ impl Bill {
         let issued = today - self.issued_days_ago.days();
         let due = issued + self.due_after_days.days();
         let total = euros(self.cents);
+
         format!(
             r#"<?xml version="1.0" encoding="UTF-8"?>
 <Invoice xmlns="urn:oasis:names:specification:ubl:schema:xsd:Invoice-2"

@@ -97,6 +97,7 @@ impl Node {
                 .into(),
                 Err(error) => error,
             };
+
             if Instant::now() > deadline {
                 return Err(failure);
             }

@@ -50,6 +50,7 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
         if peers.is_empty() {
             say(msg!("no-access", thing = name_thing(path)))?;
         }
+
         for peer in &peers {
             if let Some(day) = peer.all_taken_back {
                 say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
@@ -63,12 +64,14 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
             say_with_try(msg!(id, peer = &peer.peer))?;
         }
     }
+
     for grant in &all {
         let who = shown::unproven_of(session, &grant.peer).await;
         print(&format!("{} {who}", sentence(path, grant)))?;
         if !grant.is_held() {
             print_lines(crate::recipients::reached(&grant.peer, &grant.recipients))?;
         }
+
         if has(grant) {
             let id = if grant.is_gift() {
                 "gift-stop"
@@ -81,10 +84,12 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
             ))?;
         }
     }
+
     crate::devices::say_also_lent(session, &[path]).await?;
     if all.is_empty() {
         warn_if_unknown(session, path).await;
     }
+
     note_more(pages.rest());
     Ok(())
 }
@@ -127,6 +132,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         shown::say_unrecognised(&peer)?;
         shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     }
+
     session
         .list(ShowAccess::new().peer(args.target), &args.page)
         .show("no-grants", row)

@@ -26,6 +26,7 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
         grant = &grant.grant,
         things = grant.selectors.join(", ")
     );
+
     say(msg!(
         if grant.is_gift() {
             "gift-refused"
@@ -34,6 +35,7 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
         },
         ..facts
     ))?;
+
     if let Some(told) = answer.told.first() {
         say(msg!(
             if told.state == Delivery::Delivered {
@@ -44,6 +46,7 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
             ..facts
         ))?;
     }
+
     match answer.removed {
         Some(count) => say(msg!("gift-removed", count, ..facts)),
         None if grant.is_gift() => say(msg!("gift-stays", ..facts)),

@@ -48,6 +48,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
             path = target
         )));
     }
+
     let answer = if target.starts_with(GRANT_PREFIX) {
         if !args.selectors.is_empty() {
             return Err(CliError::usage(msg!(
@@ -82,11 +83,13 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
                 Err(ending) => return Err(ending),
             }
         }
+
         session
             .answer(RevokePeer::new(target).selectors(args.selectors))
             .await?
     };
     say_revoked(&answer)?;
+
     if is_partial && let Some(told) = answer.told.first() {
         // A locked home may refuse to show the peer.
         if session
@@ -97,6 +100,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
             say_with_try(msg!("loans-unlisted", peer = &told.peer))?;
         }
     }
+
     let taken = answer
         .revoked
         .iter()

@@ -94,10 +94,12 @@ impl<'c> Batch<'c> {
             let Some(file) = found.next().await? else {
                 break;
             };
+
             let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
             if file.is_named && self.args.file.len() == 1 && place == 0 {
                 return Ok((Some(answer?), None));
             }
+
             let name = plain(&file.name);
             let table = answer
                 .as_ref()
@@ -127,6 +129,7 @@ impl<'c> Batch<'c> {
                     } else if left_out <= LEFT_OUT_SHOWN {
                         remark_line(&format!("{name}: {what}"));
                     }
+
                     let waits = table
                         .as_ref()
                         .is_some_and(|table| self.is_worth_asking(&file, table));
@@ -139,6 +142,7 @@ impl<'c> Batch<'c> {
                     } else if failure.id == UNSURE {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
+
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
                     (
                         if is_known {
@@ -151,6 +155,7 @@ impl<'c> Batch<'c> {
                 }
                 Err(ending) => return Err(ending),
             };
+
             all.files.push(ImportedFileJson {
                 name: file.name,
                 state: state.into(),
@@ -158,9 +163,11 @@ impl<'c> Batch<'c> {
                 table,
             });
         }
+
         if left_out > LEFT_OUT_SHOWN {
             remark(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN));
         }
+
         let all = Some(all).filter(|all| {
             all.files
                 .iter()
@@ -232,6 +239,7 @@ impl<'c> Batch<'c> {
                         }),
                     };
                 map = Some(table_map::ask(table, preview).await?);
+
                 answer = self
                     .send(
                         file,
@@ -243,6 +251,7 @@ impl<'c> Batch<'c> {
                         import,
                     )
                     .await;
+
                 // The person has just seen the rows.
                 if !is_json()
                     && let Ok(answer) = &mut answer
@@ -253,6 +262,7 @@ impl<'c> Batch<'c> {
             Some(table) if !is_json() => table_map::explain(&table),
             _ => {}
         }
+
         if let Err(CliError::Failed(failure)) = &answer
             && failure.id == IMPORT_CONTRADICTS
             && asking::has_terminal()
@@ -261,6 +271,7 @@ impl<'c> Batch<'c> {
             if !asking::ask_yes_no("import-replace-ask").await? {
                 return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
             }
+
             answer = self
                 .send(
                     file,
@@ -273,6 +284,7 @@ impl<'c> Batch<'c> {
                 )
                 .await;
         }
+
         let answer = answer?;
         if !answer.held_back.is_empty() {
             self.held.insert((place, file.name.clone()), map);
@@ -296,6 +308,7 @@ impl<'c> Batch<'c> {
         };
         let given = args.map.as_deref().map(table_map::text).transpose()?;
         let replace = matches!(sending, Sending::Answered { replace: true, .. });
+
         // A map from the person's answers already names the kind.
         let kind = if answered.is_some() {
             None
@@ -317,6 +330,7 @@ impl<'c> Batch<'c> {
         .about(args.about.as_ref())
         .number(args.number.as_ref())
         .import(import);
+
         let upload = async |body| {
             answers::read(
                 &session
@@ -326,6 +340,7 @@ impl<'c> Batch<'c> {
                     .explained(session)?,
             )
         };
+
         let path = match &file.content {
             Content::OnDisk(path) => path,
             Content::Unpacked(bytes) => return upload(Body::whole(bytes.clone())).await,
@@ -344,6 +359,7 @@ impl<'c> Batch<'c> {
         };
         let file = File::open(path).await.at_path(path)?;
         let size = file.metadata().await.at_path(path)?.len();
+
         if size > FILE_MAX_BYTES {
             let message = msg!(
                 "cli-file-too-large",
@@ -352,9 +368,11 @@ impl<'c> Batch<'c> {
             );
             return Err(CliError::failed(Code::TooLarge, message));
         }
+
         let reading = Arc::new(Reading::default());
         let call = upload(body(file, Arc::clone(&reading)));
         let answer = with_progress(call, &reading.sent, size).await;
+
         // A read error aborts the request. Report it as the file's error, since the node is not at
         // fault.
         reading

@@ -47,6 +47,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     {
         return write_archive(session, args.kind.as_deref(), args.to).await;
     }
+
     let is_meant = |(word, format): &(&str, ExportFormat)| match &args.format {
         Some(given) => given == word,
         None => extension.eq_ignore_ascii_case(format.file().0),
@@ -58,6 +59,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     if format == ExportFormat::Csv && args.kind.is_none() {
         return Err(CliError::usage("export-needs-kind"));
     }
+
     let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
     let mut pages = session.pages(request, &PagingArgs::default());
     let Some(to) = args.to else {
@@ -69,6 +71,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         say_if_nothing(records);
         return Ok(());
     };
+
     let failed = |error| CliError::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
     let records = write_document(format, &mut pages, &mut out, failed).await?;
@@ -96,6 +99,7 @@ fn say_written(to: &Path, records: u64, originals: Option<u64>) -> Done {
     if let Some(count @ 1..) = originals {
         say(msg!("files-exported", count, folder = ORIGINALS))?;
     }
+
     say_if_nothing(records);
     Ok(())
 }
@@ -154,11 +158,13 @@ async fn write_document(
                 ));
             }
         }
+
         let Some(next) = pages.next().await? else {
             break;
         };
         items = next;
     }
+
     if document.waiting > 0 {
         remark(msg!("gifts-not-exported", count = document.waiting));
     }

@@ -40,6 +40,7 @@ pub fn show(args: &ImportArgs) -> Done {
     } else {
         named
     };
+
     end_if_json(&Items::from_iter(exports.iter().map(|export| {
         let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
         StepsJson {

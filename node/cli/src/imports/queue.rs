@@ -44,6 +44,7 @@ impl FileQueue {
                 last_part(path),
             ));
         }
+
         Self {
             rest: Some(Box::new(opened.into_iter().flatten())),
             read_bytes,

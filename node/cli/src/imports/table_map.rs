@@ -60,6 +60,7 @@ fn cells(table: &Understood) -> String {
         .iter()
         .enumerate()
         .filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty());
+
     let rows = columns.map(|(index, column)| {
         let cells = (0..ROWS).map(|row| column.cells.get(row).map(cut).unwrap_or_default());
         [(index + 1).to_string(), cut(&column.title)]
@@ -86,6 +87,7 @@ pub fn preview(table: &Understood, heading: &str) -> String {
     } else if table.rows.is_empty() {
         return String::new();
     }
+
     let row = |payment| {
         let parts = imports::in_words(payment, lang());
         format!(
@@ -126,10 +128,12 @@ pub async fn ask(
     if !table.unsure.is_empty() && table.has_preview() {
         note(&format!("\n{}", preview(&table, "table-guess")));
     }
+
     let mut open: BTreeSet<Topic> = table.unsure.iter().copied().collect();
     if open.is_empty() && !table.has_preview() {
         open.extend(Topic::iter());
     }
+
     // A guess that the person has not been asked about is not offered as the default.
     let mut guessed = open.clone();
     let mut misfits = 0;
@@ -139,6 +143,7 @@ pub async fn ask(
             let Some(question) = all.iter().find(|question| question.topic == topic) else {
                 continue;
             };
+
             let answers = choose(question, guessed.remove(&topic)).await?;
             let mut map = map_of(&table);
             imports::answer(
@@ -148,6 +153,7 @@ pub async fn ask(
                 &answers.iter().map(String::as_str).collect_vec(),
             );
             table = read(TableMap::to_text(&map, &[])).await?;
+
             if table.unsure.contains(&topic) {
                 misfits += 1;
                 if misfits == MISFITS_MAX {
@@ -155,16 +161,20 @@ pub async fn ask(
                 }
                 notice("table-does-not-fit");
             }
+
             open.extend(&table.unsure);
             guessed.extend(&table.unsure);
         }
+
         if !table.unsure.is_empty() {
             return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
         }
+
         let map = map_of(&table);
         if !is_payments(&map) && !is_readings(&map) {
             return Ok(map.to_text(&[]));
         }
+
         note(&format!("\n{}", preview(&table, "table-would-come")));
         loop {
             match asking::line(format!("{} ", translate("table-confirm")))
@@ -227,6 +237,7 @@ async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
     } else {
         format!(" [{default}]")
     };
+
     loop {
         let typed = asking::line(format!("{prompt}{hint}{}", translate("label-colon"))).await?;
         let typed = if typed.trim().is_empty() {
@@ -237,6 +248,7 @@ async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
         if is_several && typed == "0" {
             return Ok(Vec::new());
         }
+
         let of = |word: &str| {
             numbered
                 .iter()

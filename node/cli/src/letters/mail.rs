@@ -46,6 +46,7 @@ pub async fn send(
             )
             .await?,
     )?;
+
     let outgoing = draft
         .outgoing
         .clone()
@@ -64,10 +65,12 @@ pub async fn send(
                 copy.text()
             ));
         }
+
         note_lines(wording::warnings(&draft, lang, step));
         note_lines(wording::mishap_note(&draft, lang));
         notice(msg!("letter-mail-goes", ..facts));
     }
+
     let question = match proceeding.outcome_at(&outgoing.to) {
         _ if proceeding.is_in_doubt() => "letter-mail-ask-again",
         Some(MailingOutcome::Bounced) => "letter-mail-ask-same",
@@ -80,6 +83,7 @@ pub async fn send(
         .again(proceeding.is_in_doubt());
     let answer = session.json_within(asked, SEND_DEADLINE).await?;
     let sent: MailedRequestJson = json_or(&answer)?;
+
     say(msg!(
         if sent.in_sent_folder {
             "letter-mail-sent"
@@ -90,6 +94,7 @@ pub async fn send(
     ))?;
     let view = letter_of(&answer)?;
     print(&format!("{}.", wording::title(&view, lang)))?;
+
     print(&wording::say(
         &view,
         lang,
@@ -126,6 +131,7 @@ pub fn lines(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
         .into_iter()
         .chain(reply.text.lines());
     lines.extend(words.map(|line| format!("  | {}", plain(line)).trim_end().to_owned()));
+
     if !reply.files.is_empty() {
         lines.push(format!(
             "  {}",

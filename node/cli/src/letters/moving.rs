@@ -75,6 +75,7 @@ pub async fn run(
         (step.skip, Some(MoveTick::Skipped)),
         (step.undo, None),
     ];
+
     let view =
         if let Some((who, tick)) = ticks.into_iter().find_map(|(who, tick)| Some((who?, tick))) {
             session
@@ -132,12 +133,14 @@ fn checklist(view: &MoveJson) -> Vec<String> {
         }
         lines.extend([translate(moving::status(view)), String::new()]);
     }
+
     for group in view.items.chunk_by(|one, next| one.role == next.role) {
         let [title, needs] = moving::role_texts(group[0].role, lang());
         lines.push(title);
         if view.stage != MoveStage::Cancelled {
             lines.push(format!("  {needs}"));
         }
+
         for task in group {
             let handle = task.who.as_ref().unwrap_or(&task.id);
             let name = plain(&if *handle == task.company {
@@ -156,6 +159,7 @@ fn checklist(view: &MoveJson) -> Vec<String> {
             }
         }
     }
+
     let next: &[&str] = match view.stage {
         MoveStage::Unplanned => &["moving-how-plan"],
         MoveStage::Restored | MoveStage::Edited => &["moving-how-confirm", "moving-how-change"],

@@ -49,6 +49,7 @@ impl NoticeOptions {
             country: country_of(&known.country, law),
             ..ContractNotice::default()
         };
+
         if !is_json() && self.by.is_none() {
             for by in contracts::instead(&contract) {
                 let facts = facts!(peer = &known.company.company, who);
@@ -60,14 +61,17 @@ impl NoticeOptions {
                     ..facts
                 ));
             }
+
             note(&contracts::rule_note(&contract, lang));
             if known.country.is_empty() && law.is_none() {
                 notice("letter-how-country");
             }
         }
+
         if self.number.is_none() && !kind.is_tenancy() && known.contracts.len() <= 1 {
             self.number = known.company.number;
         }
+
         if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.is_asked() {
             let question = translate(if kind.is_tenancy() {
                 "letter-home"
@@ -76,6 +80,7 @@ impl NoticeOptions {
             });
             self.number = Some(asking::line(labelled(question, "")).await?);
         }
+
         let [reason, price] = [&self.reason, &self.price].map(|typed| typed.as_text().to_owned());
         Ok((
             NoticeRequest {
@@ -96,6 +101,7 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
     if !consent.is_asked() {
         return Err(CliError::usage(msg!("letter-needs-kind", ..facts)));
     }
+
     for word in ContractKind::value_variants()
         .iter()
         .map(|kind| kind.word())
@@ -105,6 +111,7 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
             translate(format!("letter-kind-{word}"))
         ));
     }
+
     loop {
         let typed =
             asking::line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;

@@ -27,6 +27,7 @@ pub async fn sync(session: &Session, args: SyncArgs) -> Done {
     if all.is_empty() {
         return say("reading-no-mailbox");
     }
+
     for MailSyncedJson {
         mailbox,
         new,
@@ -48,6 +49,7 @@ pub async fn sync(session: &Session, args: SyncArgs) -> Done {
             },
             ..facts
         ))?;
+
         let hints = [
             ("reading-companies", companies > 0),
             ("reading-documents", documents > 0),

@@ -22,6 +22,7 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         },
         Err(error) => return Err(session.explain(error)),
     };
+
     let url = match &args.link {
         // A link from a company's web site is passed to the page, where the person reviews it.
         // Nothing happens automatically.

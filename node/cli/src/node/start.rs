@@ -175,6 +175,7 @@ fn open_log(home: &Path) -> Done<File> {
         // A log that can't be removed only grows.
         let _ = fs::remove_file(&path);
     }
+
     let in_home = File::options()
         .read(true)
         .append(true)

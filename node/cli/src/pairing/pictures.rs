@@ -54,6 +54,7 @@ impl<'a> Pictures<'a> {
         let Some((columns, rows)) = terminal_size::terminal_size_of(io::stdout()) else {
             return print_bytes(said.as_bytes());
         };
+
         let columns = usize::from(columns.0.max(1));
         let rows = usize::from(rows.0);
         // With both colours set, the code scans on any background. Without colour, the background
@@ -63,6 +64,7 @@ impl<'a> Pictures<'a> {
         } else {
             qr::Paint::Plain
         };
+
         // The text below the code and the cursor's line need rows too.
         let below = 1 + said
             .lines()

@@ -109,6 +109,7 @@ pub fn last_problem(problem: Option<&ProblemJson>) -> String {
     let Some(problem) = problem else {
         return String::new();
     };
+
     let words = if has_message(&problem.id) {
         translate(&problem.id)
     } else {
@@ -158,6 +159,7 @@ pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
     let Some(day) = view.all_taken_back else {
         return doubts::show(name, &view.doubts);
     };
+
     for doubt in &view.doubts {
         if doubt.id == "doubt-we-are-older" {
             say_with_try(msg!("older-copy", peer = name))?;
@@ -174,6 +176,7 @@ pub fn say_unrecognised(view: &PeerJson) -> Done {
     let Some(notice) = &view.unrecognised else {
         return Ok(());
     };
+
     let is_open = view.state != PeerState::Closed;
     let title = translate(msg!("unrecognised-title", peer));
     print(&format!(
@@ -186,6 +189,7 @@ pub fn say_unrecognised(view: &PeerJson) -> Done {
     if notice.has_request {
         say(msg!("unrecognised-request", peer))?;
     }
+
     match &notice.successor {
         _ if !is_open => Ok(()),
         Some(successor) => say_with_try(msg!("unrecognised-successor", peer, successor)),

@@ -54,6 +54,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
             .reason(args.reason.unwrap_or_default());
         return crate::recipients::pass_on(session, request).await;
     }
+
     let request = ReadFields::new(&args.paths)
         .from(args.from)
         .purpose(args.purpose)
@@ -65,6 +66,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
     {
         notice("checked-their-word");
     }
+
     if let ([path], [item]) = (&args.paths[..], &items[..])
         && path.parse::<FieldPath>().is_ok()
     {
@@ -75,6 +77,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
                 "answers-leaving"
             });
         }
+
         let value = value_text(&item.value);
         return print(&if io::stdout().is_terminal() {
             plain_lines(&value)
@@ -82,6 +85,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
             value
         });
     }
+
     let is_shown = |item: &&FieldJson| {
         let path = item.path.as_str();
         args.paths.iter().any(|asked| asked == path)
@@ -161,6 +165,7 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
     } else {
         FIELDS_SHOWN
     };
+
     let empty = if args.from.is_some() {
         "nothing-lent-here"
     } else {
@@ -189,6 +194,7 @@ fn field_names(record: &RecordJson, most: usize) -> String {
     if names.len() <= most {
         return names.join(", ");
     }
+
     let schema = Kind::parse(&safe_text(&record.kind))
         .ok()
         .and_then(|kind| Schema::of(&kind));

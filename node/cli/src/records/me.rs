@@ -93,9 +93,11 @@ async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
             written.push(SetItemJson::new(format!("{CARD}/{field}"), answer));
         }
     }
+
     if written.is_empty() {
         return Ok(false);
     }
+
     let answer = session.call(SetFields::new(written)).await?;
     print("")?;
     say_told(&answer.told)?;

@@ -37,6 +37,7 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
         }
         consent.confirm(msg!("remove-ask", record)).await?;
     }
+
     let answer = session.answer(RemovePath::new(args.path)).await?;
     say(msg!("remove-done", count = answer.removed))?;
     if let Some(day) = answer.backup_until {

@@ -78,6 +78,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         .try_collect()?;
     let mut asked = read_asked(&items).await?.into_iter();
     let mut bodies = Vec::new();
+
     for item in &items {
         let content = match &item.origin {
             Origin::Typed(text) => Content::Text(text.clone()),
@@ -96,6 +97,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         };
         bodies.push(body(item, content, &args)?);
     }
+
     let request = SetFields::new(bodies);
     if answers::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
         return Err(CliError::failed(
@@ -103,6 +105,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
             msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES),
         ));
     }
+
     let answer = session.answer(request).await?;
     let written = answer.written.len();
     if written > 0 {
@@ -114,6 +117,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     if args.concluded.is_some() {
         say("set-concluded")?;
     }
+
     say_told(&answer.told)?;
     if answer
         .written
@@ -122,6 +126,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     {
         after_move(session).await?;
     }
+
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
             notice(msg!("set-usual-path", typed = &item.path, path = usual));
@@ -152,6 +157,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
             None => (target, Origin::Typed(value.to_owned())),
         },
     };
+
     // A field's name contains no colon, but an id may.
     let field_begins = target.rfind('/').map_or(0, |slash| slash + 1);
     let (path, explicit) = match target[field_begins..].split_once(':') {
@@ -163,6 +169,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
             (&target[..field_begins + field.len()], Some(explicit))
         }
     };
+
     match path.parse::<FieldPath>() {
         Ok(_) => Ok(Item {
             path: path.to_owned(),
@@ -211,6 +218,7 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
     if size_bytes > VALUE_MAX_BYTES {
         return Err(too_large(item, size_bytes));
     }
+
     let path = item.path.clone();
     let r#type = item.explicit.map(|explicit| explicit.as_str().to_owned());
     Ok(SetItemJson {
@@ -279,6 +287,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
     let Some(first) = asked.first() else {
         return Ok(Vec::new());
     };
+
     let no_value = || CliError::usage(msg!("cli-no-value", path = &first.path));
     if io::stdin().is_terminal() {
         if !asking::has_terminal() {
@@ -291,6 +300,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
         }
         return Ok(contents);
     }
+
     let bytes = read_value(io::stdin().lock(), Path::new("-"), first)?;
     // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty
     // one.
@@ -300,6 +310,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
     if let [item] = asked[..] {
         return Ok(vec![content(item, bytes)]);
     }
+
     let whole = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
     let lines = whole.split(|byte| *byte == b'\n').collect_vec();
     if lines.len() != asked.len() {
@@ -309,6 +320,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
             lines = lines.len()
         )));
     }
+
     Ok(asked
         .iter()
         .zip(lines)
@@ -323,6 +335,7 @@ async fn after_move(session: &Session) -> Done {
     let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS_PATH)).await else {
         return Ok(());
     };
+
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);

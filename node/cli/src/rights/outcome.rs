@@ -68,6 +68,7 @@ fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
     if tallies.is_empty() {
         lines.push(translate("rights-list-nothing"));
     }
+
     for tally in tallies {
         let what = if is_annex(&tally.kind) {
             translate(format!("page-kind-{}", tally.kind))
@@ -79,6 +80,7 @@ fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
         } else {
             "rights-tally"
         };
+
         lines.push(translate(msg!(
             id,
             kind = &tally.kind,
@@ -97,6 +99,7 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
         if part.is_empty() {
             lines.push(translate(msg!("rights-system-nothing", system)));
         }
+
         lines.extend(
             part.done().map(|(id, one)| {
                 translate(msg!(id, system, kind = &one.kind, count = one.records))
@@ -120,6 +123,7 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
             )));
         }
     }
+
     lines.extend(
         waiting_for
             .iter()
@@ -143,9 +147,11 @@ fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String
             .map(|one| one.messages().map(translate).join(" "));
         lines.extend(evidence.map(|line| format!("  {line}")));
     }
+
     if more > 0 {
         lines.push(translate(msg!("rights-probable-more", count = more)));
     }
+
     let is_claimed = records
         .iter()
         .flat_map(|one| &one.evidence)
@@ -171,6 +177,7 @@ pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
     if request.corrects_check() {
         say("checked-needs-new")?;
     }
+
     outcome
         .lists()
         .into_iter()
@@ -180,6 +187,7 @@ pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
     } else if outcome.keeps_without_end() {
         say(msg!("rights-kept-no-end", ..facts))?;
     }
+
     print_lines(systems(&outcome.systems, &[]))?;
     request
         .copies_message()
@@ -212,11 +220,13 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
                 ))?;
             }
         }
+
         if let Some(one) = lendable(values).first() {
             say(msg!("rights-yours", kind = parts(&one.path).0))?;
             say(msg!("rights-yours-lend", ..facts))?;
         }
     }
+
     request
         .transfer_message()
         .map_or(Ok(()), |id| say(msg!(id, ..facts)))?;
@@ -266,6 +276,7 @@ fn touched(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> 
             preview.touches.as_ref()?,
         ));
     }
+
     let table = tabulate(&preview.corrections, |one| {
         row! {
             "column-path" => one.path,
@@ -283,6 +294,7 @@ pub async fn confirm(session: &Session, answer: &AnswerRight) -> Done {
     if request.is_ours() || request.next.is_none() {
         return Ok(());
     }
+
     let consent = Consent::default().required()?;
     let facts = facts!(peer = &request.who, paths = answer.keep.join(", "));
     note(&shown::about(
@@ -341,18 +353,21 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
         }
         is_wanted && !stays
     });
+
     if !delicate.is_empty() {
         remark(msg!(
             "rights-lend-delicate",
             paths = delicate.iter().join(", ")
         ));
     }
+
     if values.is_empty() {
         return Err(CliError::failed(
             Code::NotFound,
             msg!("rights-nothing-to-lend", id = &args.request),
         ));
     }
+
     let peer = session.call(ShowPeer::new(&args.peer)).await?;
     shown::can_be_lent_to(&peer)?;
     if consent.required()?.has_reader() {
@@ -369,6 +384,7 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
             consent,
         )?;
     }
+
     consent
         .confirm(msg!("grant-ask", peer = &args.peer))
         .await?;

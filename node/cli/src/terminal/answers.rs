@@ -53,6 +53,7 @@ fn fill(value: &mut Value, schema: &Value, named: &Value) {
     {
         return fill(value, &named[name], named);
     }
+
     if value.is_null() {
         let empty =
             json!({ "string": "", "integer": 0, "boolean": false, "array": [], "object": {} });
@@ -61,6 +62,7 @@ fn fill(value: &mut Value, schema: &Value, named: &Value) {
         };
         *value = empty[kind].clone();
     }
+
     for part in ["allOf", "oneOf"]
         .iter()
         .filter_map(|key| schema[key].as_array())
@@ -68,6 +70,7 @@ fn fill(value: &mut Value, schema: &Value, named: &Value) {
     {
         fill(value, part, named);
     }
+
     match (value, schema["properties"].as_object()) {
         (Value::Array(items), _) => items
             .iter_mut()

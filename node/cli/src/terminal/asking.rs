@@ -179,6 +179,7 @@ impl Source {
         if let Some(file) = file {
             return Ok(Self::File(file.to_owned()));
         }
+
         let credential = service::credentials().map(|directory| directory.join(CREDENTIAL));
         if let Some(credential) = credential.filter(|path| path.exists()) {
             return Ok(Self::File(credential));
@@ -251,6 +252,7 @@ pub async fn phrase(file: Option<&Path>) -> Done<Zeroizing<String>> {
             .and_then(|file| read_secret(file, PHRASE_MAX_BYTES))
             .at_path(path);
     }
+
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
             return Err(CliError::failed(Code::Locked, "cli-no-terminal"));

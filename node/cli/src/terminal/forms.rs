@@ -157,6 +157,7 @@ fn own_field(selector: &str) -> Option<String> {
     if record.to_string() != "contact/me" {
         return None;
     }
+
     let schema = Schema::of(&record.kind)?;
     // A numbered field such as `phone_2` has no label of its own, so its path is shown.
     let line = schema.field(&field).filter(|line| line.name == field)?;
@@ -184,6 +185,7 @@ pub fn say_told(told: &[ToldJson]) -> Done {
             say(msg!(id, peers = peers.join(", "), count = peers.len()))?;
         }
     }
+
     for told in told.iter().filter(|told| !GROUPED.contains(&message(told))) {
         say_with_try(Progress::of_reply(told).of_change(&told.peer))?;
     }

@@ -135,6 +135,7 @@ impl RawPages<'_> {
         if is_json() {
             return self.json().await;
         }
+
         while let Some(items) = self.next().await? {
             any |= !items.is_empty();
             show_table(table_of(items.iter().map(row).try_collect()?))?;
@@ -143,6 +144,7 @@ impl RawPages<'_> {
         if !any && self.session.client.missing().all().is_empty() {
             say(empty)?;
         }
+
         note_more(self.after);
         Ok(())
     }
@@ -159,10 +161,12 @@ impl RawPages<'_> {
             print_bytes(std::mem::take(&mut text).as_bytes())?;
             still_read()?;
         }
+
         text.push(']');
         if let Some(next) = self.after.as_deref() {
             text += &format!(",\"next\":{}", Value::from(next));
         }
+
         let missing = self.session.client.missing().all();
         if !missing.is_empty() {
             text += &format!(",\"missing\":{}", Value::from(missing));
@@ -177,6 +181,7 @@ impl RawPages<'_> {
         if self.comes_whole {
             return self.cut().await.map(Some);
         }
+
         let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
         let items = self
             .fetch(
@@ -186,6 +191,7 @@ impl RawPages<'_> {
             )
             .await?;
         let next = self.about["next"].as_str().map(str::to_owned);
+
         // A node that repeats a cursor would otherwise cause an endless loop.
         self.after = next.filter(|next| Some(next) != self.after.as_ref() && !items.is_empty());
         if let Some(wanted) = &mut self.wanted {
@@ -219,6 +225,7 @@ impl RawPages<'_> {
         if end < items.len() {
             self.after = Some(end.to_string());
         }
+
         self.wanted = Some(0);
         Ok(items.into_iter().take(end).skip(first).collect())
     }

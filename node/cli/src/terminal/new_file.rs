@@ -43,6 +43,7 @@ impl NewFile {
         if to.symlink_metadata().is_ok() && !replaced {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
+
         let directory = directory_of(to);
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => CliError::failed(
@@ -51,6 +52,7 @@ impl NewFile {
             ),
             _ => failed(error),
         })?;
+
         // On Windows it has the rights of its folder so far. A disk without rights, such as a
         // memory stick, may refuse.
         let _ = file::make_private(file.as_file(), file.path());
@@ -89,6 +91,7 @@ pub fn confirm_not_ours(path: &Path) -> Done {
     let Ok(file) = file::canonical(path) else {
         return Ok(());
     };
+
     let is_in = |home: &Path| {
         let own = [vault_file::FILE, config::FILE, STORE]
             .map(|name| file::canonical(&home.join(name)).ok());
@@ -97,6 +100,7 @@ pub fn confirm_not_ours(path: &Path) -> Done {
             && (own[0].is_some() || own[2].is_some())
             && own.iter().flatten().any(|own| file.starts_with(own))
     };
+
     if file.ancestors().skip(1).any(is_in) {
         return Err(CliError::usage(msg!(
             "cli-file-is-ours",
@@ -137,9 +141,11 @@ mod tests {
             fs::metadata(&to).unwrap().permissions().mode() & 0o777,
             0o600
         );
+
         fs::write(&to, "former").unwrap();
         assert_eq!(written(&to, ExistingFile::Kept).unwrap_err().exit(), 1);
         assert_eq!(fs::read(&to).unwrap(), b"former");
+
         written(&to, ExistingFile::Replaced).unwrap();
         assert_eq!(fs::read(&to).unwrap(), b"new");
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 1);
@@ -187,6 +193,7 @@ mod tests {
         for name in ["vault", "config.toml", "store/db", "ana.backup"] {
             std::fs::write(home.path().join(name), "").unwrap();
         }
+
         let may_replace =
             |name: &str| NewFile::begin(&home.path().join(name), ExistingFile::Replaced).is_ok();
         let names = [

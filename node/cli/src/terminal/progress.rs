@@ -35,6 +35,7 @@ pub async fn with_progress<T>(
     } else {
         Duration::from_secs(5)
     });
+
     let answer = loop {
         tokio::select! {
             answer = &mut call => break answer,
@@ -49,6 +50,7 @@ pub async fn with_progress<T>(
             }
         }
     };
+
     if let Some(bar) = bar {
         bar.finish_and_clear();
     }

@@ -211,6 +211,7 @@ impl Screen {
         if self.colour {
             drawn.enforce_styling();
         }
+
         let bold = |header: String| {
             if self.colour {
                 Cell::new(header).add_attribute(Attribute::Bold)
@@ -221,6 +222,7 @@ impl Screen {
         drawn.set_header(table.headers.into_iter().map(bold).collect_vec());
         drawn.add_rows(table.rows);
         let count = drawn.column_count();
+
         for (place, column) in drawn.column_iter_mut().enumerate() {
             let gap = if place + 1 == count { 0 } else { GAP };
             column.set_padding((0, gap));
@@ -484,6 +486,7 @@ pub fn print_properties(properties: &[(&str, String)]) -> Done {
         })
         .collect_vec();
     let width = shown.iter().map(|(name, _)| name.width()).max();
+
     for (name, value) in shown {
         let gap = if is_accessible() {
             1
@@ -575,6 +578,7 @@ mod tests {
             ],
             vec!["contact/b".into(), "name".into(), "today".into()],
         ];
+
         let table = Table::of(
             ["column-record", "column-fields", "column-at"]
                 .map(translate)
@@ -592,6 +596,7 @@ mod tests {
             (term("peer-state", hostile), purpose_name(hostile)),
             (plain.into(), plain.into())
         );
+
         let answer = [hostile, hostile].map(str::to_owned);
         assert_eq!(crate::terminal::forms::safe_text(&answer[0]), plain);
         assert_eq!(
@@ -612,6 +617,7 @@ mod tests {
             drawn.contains("contact/me/street") && drawn.contains("contact/me/city,"),
             "{drawn}"
         );
+
         let narrower = screen(Layout::Columns, Some(20));
         assert!(
             narrower

@@ -38,6 +38,7 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
     let settings = Settings::load(&session.home)?;
     let unit = Autostart::of(&session.home, &settings.node);
     let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
+
     // A writer that was replaced must come back as the standby, where a plain start would be
     // refused.
     unit.stands_by = settings.store.postgres.is_some();
@@ -48,6 +49,7 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
+
     let installed = unit.is_installed();
     let running = is_running(session).await;
     let file = unit.file.display().to_string();
@@ -81,6 +83,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     {
         return Err(CliError::failed(Code::Declined, "node-not-in-demo"));
     }
+
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
     let refused = |error: io::Error| {
@@ -89,10 +92,12 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
             msg!("cli-no-autostart", why = error.to_string()),
         )
     };
+
     // An autostart entry is only read by a desktop.
     if unit.manager == Manager::Xdg && !desktop::has_display() && !is_json() {
         say("service-needs-desktop")?;
     }
+
     unit.install(file.as_deref()).map_err(refused)?;
     // A node that already runs in a terminal keeps running there.
     if !is_running(session).await {
@@ -101,6 +106,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     if becomes(session, true).await {
         return Ok(());
     }
+
     let id = if unit.manager == Manager::Systemd {
         "cli-service-silent"
     } else {

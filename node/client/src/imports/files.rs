@@ -70,6 +70,7 @@ impl Unopened {
                 else {
                     return Some(this);
                 };
+
                 let from = waiting.len();
                 for (sort, path) in folder
                     .flatten()
@@ -81,6 +82,7 @@ impl Unopened {
                             .join(last_part(&path))
                             .display()
                             .to_string();
+
                         // Names have the same form as inside an archive, on every system.
                         let name = name.replace(std::path::MAIN_SEPARATOR, "/");
                         waiting.push((
@@ -126,6 +128,7 @@ impl Unopened {
             let file = CountingFile(File::open(&path).ok()?, Arc::clone(read_bytes));
             Some(opener.open(&name, file, Some(new.end), new.start))
         });
+
         let content = match inside {
             Some(Ok(Inside::Archive(members))) => {
                 return Inspected::Archive(Box::new(
@@ -138,6 +141,7 @@ impl Unopened {
             Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),
             Some(Err(why)) => Content::Stopped(why),
         };
+
         Inspected::One(InputFile {
             name,
             content,
@@ -201,6 +205,7 @@ fn should_skip(path: &Path) -> bool {
     if matches!(role, Role::Junk | Role::Sent | Role::Drafts) && (is_maildir() || path.is_file()) {
         return true;
     }
+
     // Windows keeps a folder's look in these two.
     let is_hidden = name.starts_with('.') || ["desktop.ini", "Thumbs.db"].contains(&name.as_str());
     is_hidden && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()

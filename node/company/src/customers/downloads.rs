@@ -70,6 +70,7 @@ async fn download_customers(
     if found.is_empty() && elsewhere.is_empty() {
         return Err(missing.map_or_else(|| Refusal::NothingToDownload {}.into(), away));
     }
+
     let id = DownloadId::random(&mut allod_platform::rng());
     let file = request
         .file
@@ -89,6 +90,7 @@ async fn download_customers(
         });
     let mut sheet = Sheet::new(locale);
     record(&api, id, &file, &wanted, &found, |row| sheet.add(&row)).await?;
+
     let part = DownloadRows::new(
         id.long(),
         DownloadRequest {
@@ -97,6 +99,7 @@ async fn download_customers(
             ..request
         },
     );
+
     for (shard, _) in elsewhere {
         let rows = others
             .call(shard, &part)
@@ -112,6 +115,7 @@ async fn download_customers(
             })?;
         rows.items.iter().for_each(|row| sheet.add(row));
     }
+
     let recorded = WrittenFileJson {
         download: id.long(),
         file,
@@ -162,6 +166,7 @@ async fn record(
         })
         .await?;
     }
+
     for people in found.chunks(WRITTEN_AT_ONCE) {
         let purposes = Vec::from_iter(wanted.purpose.clone());
         let mut views = roster::read(api, people, Some(purposes), &Usage::Downloaded(id)).await?;
@@ -207,6 +212,7 @@ async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
         delete_for: due_for.into_iter().map(|id| roster.who(id)).collect(),
         more: is_cut,
     };
+
     Ok(views
         .into_iter()
         .map(|view| (others.own(), shown(view)))
@@ -233,6 +239,7 @@ async fn forget_download(
             }
             .into());
         }
+
         others.retain(has_part);
         let is_forgotten = !others.repeat::<IgnoredAny>().await.is_empty();
         match others.missing().first() {

@@ -52,6 +52,7 @@ pub fn news(
         all.others += named.len().saturating_sub(NAMED);
         named.truncate(NAMED);
     }
+
     all.purges = all
         .purges
         .into_iter()
@@ -86,6 +87,7 @@ pub fn downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<DownloadJson>
         known.more |= part.more || known.delete_for.len() > DUE_NAMED;
         known.delete_for.truncate(DUE_NAMED);
     }
+
     all.sort_by_key(|download| (download.delete_for.is_empty(), Reverse(download.at)));
     all
 }

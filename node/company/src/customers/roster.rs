@@ -131,6 +131,7 @@ fn standings(
         cases.into_iter().chain(tables.map(Key::table)),
         people.iter().copied(),
     )?;
+
     for id in people {
         let chosen = Chosen::of(tx, id)?;
         let peer = Relationship::find(tx, id)?;
@@ -141,6 +142,7 @@ fn standings(
         let ask = Ask::open_with(tx, id)?
             .into_iter()
             .find(|ask| ask.direction == AskDirection::In);
+
         let standing = Standing {
             is_named: chosen.name.is_some(),
             is_doubted: peer.as_ref().is_some_and(|peer| {
@@ -197,6 +199,7 @@ impl CustomerFilter {
         if words.is_empty() && !search.trim().is_empty() {
             words.push(search.to_owned());
         }
+
         words.truncate(Index::SEARCH_WORDS_MAX);
         Self {
             words,
@@ -325,6 +328,7 @@ impl Roster {
                 .map(|word| (Finder::new(word), hash(word))),
         );
         let purpose = wanted.purpose.as_ref().map(place);
+
         let fits = |id: RelationshipId, one: &Customer| {
             purpose.is_none_or(|wanted| {
                 one.purposes
@@ -343,6 +347,7 @@ impl Roster {
             found.select_nth_unstable(count);
             found.truncate(count);
         }
+
         (
             all,
             found
@@ -365,6 +370,7 @@ impl Roster {
         if !was_connected && self.began.is_some_and(|began| began <= view.since) {
             self.new_numbers.extend(view.customer.clone());
         }
+
         // Small loans come first, so that a long column can't keep an address from being found.
         view.loans.sort_by_key(|loan| loan.records.len());
         let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
@@ -376,12 +382,14 @@ impl Roster {
                 Some((_, known)) => *known = ends.max(*known),
                 None => purposes.push((place, ends)),
             }
+
             words.extend(
                 lent_words(loan)
                     .take(WORDS_MAX - words.len())
                     .map(|word| self.hash(&loan.purpose, &word)),
             );
         }
+
         purposes.truncate(PURPOSES_MAX);
         purposes
             .iter()
@@ -397,9 +405,11 @@ impl Roster {
             words: words.into(),
             standing,
         };
+
         let Some(former) = self.people.insert(view.id, customer) else {
             return;
         };
+
         for pair in former.purposes {
             if let Entry::Occupied(mut count) = self.purposes.entry(pair) {
                 *count.get_mut() -= 1;
@@ -408,6 +418,7 @@ impl Roster {
                 }
             }
         }
+
         // The set holds the only other reference.
         if let Some((_, unused)) = former
             .last
@@ -443,6 +454,7 @@ impl Roster {
             self.purposes.clear();
             self.is_filled = false;
         }
+
         let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
         self.learn(api, &people).await?;
         let is_end = people.len() < READ_AT_ONCE;
@@ -506,6 +518,7 @@ fn trimmed(mut view: PersonView) -> PersonView {
         });
         loan.records.shrink_to_fit();
     }
+
     view.is_cut |= spent_bytes > PERSON_MAX_BYTES;
     view
 }
@@ -574,6 +587,7 @@ pub async fn prepare(api: Api) {
     if !api.is_company() {
         return;
     }
+
     let numbers = loop {
         match current(&api)
             .await
@@ -621,6 +635,7 @@ mod tests {
             selectors: Vec::new(),
             records: Vec::new(),
         });
+
         let view = PersonView {
             id: RelationshipId::from_bytes([customer; 16]),
             name: String::new(),
@@ -632,6 +647,7 @@ mod tests {
             is_paused: false,
             withheld: Vec::new(),
         };
+
         let standing = Standing {
             is_named: false,
             is_doubted: false,
@@ -652,6 +668,7 @@ mod tests {
         lends(&mut roster, 2, &[(&first, None)]);
         assert_eq!(roster.purposes(at(9)), terms);
         assert_eq!(roster.purposes(at(10)), terms[..1]);
+
         lends(&mut roster, 1, &[]);
         assert_eq!(
             roster.purposes(at(9)),

@@ -71,11 +71,13 @@ async fn customer_table(
     if let Some(purpose) = searched.clone() {
         api.run(audit::Searched(purpose)).await?;
     }
+
     let table = if others.is_empty() {
         own_table(&api, &wanted, request.so_far, skipped, limit).await?
     } else {
         whole_table(&api, &others, &request, &wanted, at, skipped, limit).await?
     };
+
     // A page beyond the last row would confirm a lent value without a use that its lender hears of.
     Ok(if searched.is_some() && table.items.is_empty() {
         CustomerTableJson { found: 0, ..table }
@@ -113,6 +115,7 @@ async fn own_table(
     .await?;
     let shown = people.clone();
     let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
+
     if api.login().is_some() {
         let mut viewed = Vec::from_iter(contacts.keys().copied().map(Some));
         if !rest.is_empty() {
@@ -120,6 +123,7 @@ async fn own_table(
         }
         api.run(audit::Viewed(viewed)).await?;
     }
+
     let usage = if wanted.purpose.is_some() {
         Usage::Counted {
             reason: String::new(),
@@ -137,6 +141,7 @@ async fn own_table(
     let roster = roster::knowing(api, people.clone()).await?;
     let now = api.now();
     let fitting = views.iter().filter(|view| wanted.fits(view));
+
     let mut items = Vec::from_iter(fitting.map(|view| {
         ListedCustomerJson {
             contact: contacts
@@ -149,6 +154,7 @@ async fn own_table(
     let end = skipped + people.len() + rest.len();
     let unfitting = people.len() - items.len();
     items.extend(rest);
+
     Ok(CustomerTableJson {
         next: (end < all).then(|| end.to_string()),
         found: all - unfitting,
@@ -198,6 +204,7 @@ async fn whole_table(
     let search = request.search.as_deref();
     let purpose = request.purpose.as_deref();
     let so_far = request.so_far;
+
     let order_of = |shard| {
         Some(
             ShowCustomerOrder::new()
@@ -208,6 +215,7 @@ async fn whole_table(
                 .so_far(so_far),
         )
     };
+
     let (order, mut orders) = join(
         own_order(api, wanted, so_far, start(own), first),
         others.get(order_of),
@@ -219,6 +227,7 @@ async fn whole_table(
         let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
         (start(shard) + before, on_it)
     };
+
     let rows_of = |shard| {
         let (after, limit) = share(shard);
         let rows = ListCustomers::new()
@@ -242,6 +251,7 @@ async fn whole_table(
             .map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)),
     );
     at.0.extend(ends.iter().map(|(shard, end, _)| (*shard, end.to_string())));
+
     let found_on = |(shard, order): &(u8, CustomerOrderJson)| {
         tables
             .iter()
@@ -256,6 +266,7 @@ async fn whole_table(
         })
     };
     let mut items = Vec::from_iter(tables.into_iter().flat_map(of_shard));
+
     items.sort_by_key(|one| {
         (
             Reverse(one.last.as_ref().map(|last| last.at).or(one.since)),
@@ -342,6 +353,7 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
             }
         }
     }
+
     let first = if systems.is_empty() {
         None
     } else {
@@ -383,6 +395,7 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     {
         named.extend(api.step(requesting).await?);
     }
+
     let roster = roster::knowing(api, named.clone()).await?;
     let now = api.now();
     // What a partial roster has read of anybody else may be out of date.
@@ -394,6 +407,7 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     let mut requests = Vec::new();
     let mut asks = Vec::new();
     let mut doubted = Vec::new();
+
     for (id, one) in roster
         .people
         .iter()
@@ -413,6 +427,7 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
             doubted.push(*id);
         }
     }
+
     requests.sort_unstable();
     asks.sort_unstable();
     doubted.sort_unstable();
@@ -425,6 +440,7 @@ async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
             due: Time(*due),
             shard: None,
         });
+
     Ok(CustomerNewsJson {
         partial,
         connected,

@@ -32,6 +32,7 @@ pub async fn wanted(
             &format!("is longer than {SEARCH_MAX_BYTES} bytes"),
         ));
     }
+
     let mut filter = CustomerFilter::new(search, purpose.map(read_purpose).transpose()?);
     if !filter.words.is_empty() {
         let words = filter.words.clone();

@@ -60,6 +60,7 @@ impl Sheet {
             }
             format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
         });
+
         let cells = [
             one.who.name.clone(),
             word(one.who.self_named),
@@ -73,6 +74,7 @@ impl Sheet {
             lends.join(" | "),
         ];
         let mut values = BTreeMap::<&str, Vec<String>>::new();
+
         for lent in one.lent.iter().flat_map(|loan| &loan.values) {
             let known = values.entry(&lent.selector).or_default();
             let text = self.text(lent);
@@ -81,6 +83,7 @@ impl Sheet {
                 known.push(text);
             }
         }
+
         let values = values
             .into_iter()
             .map(|(selector, texts)| (selector.to_owned(), cut(&texts.join(" | "))));
@@ -116,6 +119,7 @@ impl Sheet {
             .collect_vec();
         let has_rest = columns.len() > COLUMNS_MAX;
         columns.truncate(COLUMNS_MAX);
+
         columns.sort_by_cached_key(|selector| {
             (
                 !things::is_mine(selector),
@@ -128,6 +132,7 @@ impl Sheet {
         } else {
             b','
         };
+
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         let start = Vec::from("\u{feff}");
         let mut csv = csv::WriterBuilder::new()
@@ -147,6 +152,7 @@ impl Sheet {
         if has_rest {
             headings.push(locale.text("customers-column-rest"));
         }
+
         write(headings);
         for (cells, values) in &self.rows {
             let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);

@@ -110,6 +110,7 @@ impl AccessLog {
             .filter(|id| is_uuid(id));
         let id = given.map_or_else(new_id, str::to_owned);
         let key = KnownKey::default();
+
         let line = Line {
             log: self,
             id,

@@ -68,6 +68,7 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
     let name = request.name.trim().to_owned();
     let hash = SecretHash::of(secret.as_bytes());
+
     let key = api
         .output(systems::AddKey {
             name,
@@ -77,6 +78,7 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
             hash,
         })
         .await?;
+
     Ok(AddedKeyJson {
         key: key.id.long(),
         secret,
@@ -101,6 +103,7 @@ async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<Sy
         .iter_mut()
         .zip(failures)
         .for_each(|(system, failure)| system.webhook_failed = failure);
+
     for theirs in others
         .repeat::<Items<SystemJson>>()
         .await
@@ -148,6 +151,7 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
     if request.url.is_none() && !request.new_secret {
         return Err(NodeRefusal::BadWebhook {}.into());
     }
+
     let system = other_than_mirror(request.name)?;
     let url = checked_url(&api, request.url).await?;
     let secret = webhook::new_secret();

@@ -57,6 +57,7 @@ impl ApiKeyCheck {
             self.guesses.acquire().await.ok()
         };
         let lease = &self.api.node().lease;
+
         let key = match self.api.shards() {
             Some(shards) if slot.is_some() && lease.confirm().is_err() => {
                 remote_key_lookup::look_up(shards, authorization).await?
@@ -67,6 +68,7 @@ impl ApiKeyCheck {
                 used = self.api.output(UseKey(hash)) => used?,
             },
         };
+
         if slot.is_none_or(|slot| slot.promote(Pool::Programs)) {
             Ok(Caller { key, hash })
         } else {

@@ -34,6 +34,7 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
     if customer.trim().is_empty() {
         return Err(bad_parameter("customer", "is empty"));
     }
+
     let invited = invite_customer(
         api,
         Invite {
@@ -73,6 +74,7 @@ fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
     if let Some(Refusal::PairingUnheard { peer }) = &mut view.ended {
         *peer = view.customer.clone().unwrap_or_default();
     }
+
     let error = view.ended.clone().map(|refusal| {
         let mut error = error_json(&refusal.into()).error;
         reword(&mut error);
@@ -89,6 +91,7 @@ pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> R
     let Some(seen) = seen else {
         return unnamed(view);
     };
+
     match timeout(
         LONG_POLL,
         api.run(command::AwaitPairing { id: view.id, seen }),
@@ -109,6 +112,7 @@ pub async fn confirm(
     if repeated.is_some() {
         return unnamed(look(&api, &id).await?);
     }
+
     let words = if request.same {
         WordsAre::TheSame
     } else {

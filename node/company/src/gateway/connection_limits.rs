@@ -91,6 +91,7 @@ impl ConnectionLimits {
         {
             oldest.evicted.notify_one();
         }
+
         pools.last += 1;
         let number = pools.last;
         let anonymous = Anonymous {

@@ -42,6 +42,7 @@ pub async fn list_people(
         .await?;
     let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
     people.truncate(page.limit);
+
     let items = people
         .into_iter()
         .map(|(id, customer, state, is_paused)| ListedPersonJson {
@@ -73,6 +74,7 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
                 () = reached(api.stopping()) => false,
                 changed = moved.changed() => changed.is_ok(),
             };
+
         if !has_moved {
             let items = page
                 .people

@@ -85,9 +85,11 @@ async fn answer(
     if !idempotency_key::is_given(&head) {
         return Ok(handler.run(Request::from_parts(head, body)).await);
     }
+
     let claim = idempotency_key::claim(&head)?;
     let reads_again = READ_AGAIN.contains(&route.as_str());
     let turn = Turn::take(&api, claim.id).ok_or(NodeRefusal::CallUnderWay {})?;
+
     // A caller who has hung up is the one who will repeat the call, and needs its answer then.
     let work = move |api: Api| async move {
         let _turn = turn;
@@ -130,6 +132,7 @@ async fn once(
             if !response.status().is_success() {
                 return Ok(response);
             }
+
             let (parts, body) = response.into_parts();
             let body = axum::body::to_bytes(body, usize::MAX)
                 .await

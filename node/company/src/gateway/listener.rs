@@ -71,6 +71,7 @@ impl Listener {
         let Some(address) = &settings.address else {
             return Ok(None);
         };
+
         let found = lookup_host(address)
             .await
             .ok()
@@ -87,6 +88,7 @@ impl Listener {
                 });
             }
         };
+
         let announced = settings
             .announce
             .as_ref()
@@ -97,6 +99,7 @@ impl Listener {
             why: error.to_string(),
         };
         let port = TcpListener::bind(place).await.map_err(failed)?;
+
         // The host stays as it was typed, since a certificate is for a name.
         let host = address.rsplit_once(':').map_or("", |(host, _)| host);
         let scheme = if tls.is_some() { "https" } else { "http" };
@@ -209,6 +212,7 @@ fn checked(address: &str, has_tls: bool) -> Result<String, NodeRefusal> {
         || address
             .parse::<SocketAddr>()
             .is_ok_and(|place| place.ip().is_loopback());
+
     if has_tls || is_here {
         Ok(address.to_owned())
     } else {

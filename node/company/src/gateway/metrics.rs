@@ -80,6 +80,7 @@ pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<R
         readers.push_front((hash, Instant::now()));
         readers.truncate(READERS_MAX);
     }
+
     let counts = tokio::select! {
         biased;
         _ = lease.lapsed() => None,
@@ -132,6 +133,7 @@ fn of_node(api: &Api) -> Metrics {
     let Some(shard) = &api.node().shard else {
         return all;
     };
+
     let roles = ["writer", "standby"].map(|role| (role, u64::from(lease.role() == role)));
     all.gauges("role", "1 for what this node is", "role", &roles);
     all.gauge("shard", "The number of its shard", shard.number().into());

@@ -81,6 +81,7 @@ pub async fn read_person(
     };
     let people = vec![person(&api, request.person).await?];
     let purposes = Some(caller.key.purposes());
+
     let PersonView {
         id,
         customer,
@@ -115,6 +116,7 @@ pub async fn read_person(
         paths: loan.selectors.iter().map(ToString::to_string).collect(),
     }));
     let state = PersonState::of(state, is_paused);
+
     Ok(PersonJson {
         person: id.long(),
         customer,
@@ -141,6 +143,7 @@ pub async fn passed(
         },
         Some(_) => Usage::PassedAgain { to: request.to },
     };
+
     let PersonView { loans, is_cut, .. } = read(
         &api,
         command::ReadPeople {
@@ -150,6 +153,7 @@ pub async fn passed(
         },
     )
     .await?;
+
     // She was told once, about the values of that time. This comes after the read, so no change
     // slips in between.
     if let Some(Extension(Repeated(feed))) = repeated
@@ -157,6 +161,7 @@ pub async fn passed(
     {
         return Err(NodeRefusal::CallOutdated {}.into());
     }
+
     Ok(PassedJson {
         lent: loans.into_iter().flat_map(lent).collect(),
         cut: is_cut,
@@ -187,6 +192,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
         }
         .into());
     }
+
     let paths = request
         .paths
         .iter()
@@ -201,6 +207,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
             reason: request.reason,
         })
         .await?;
+
     Ok(GivenJson {
         told: told_to(id, told),
     })

@@ -82,6 +82,7 @@ pub fn router(api: Api) -> Router {
         }
     }));
     let text = axum::body::Bytes::from(schema::of(&entries).to_string());
+
     enforced(router, &entries)
         .route(
             DOCUMENT,
@@ -125,6 +126,7 @@ mod tests {
             }
         }
         assert!(states > 5);
+
         for (path, methods) in document["paths"].as_object().unwrap() {
             for body in methods
                 .as_object()
@@ -139,6 +141,7 @@ mod tests {
                 );
             }
         }
+
         let offer = document["components"]["schemas"]["OfferFile"]["properties"]
             .as_object()
             .unwrap();

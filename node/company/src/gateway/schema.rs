@@ -61,6 +61,7 @@ pub fn of(entries: &[Arc<Entry>]) -> Value {
         let schema = all.pointer_mut(&format!("/components/schemas/{owner}/properties/{member}"));
         add(schema.expect("a test builds the document"), keywords);
     }
+
     for route in entries.iter().map(|entry| entry.route) {
         complete(
             &mut all["paths"][route.path][route.method.to_lowercase()],
@@ -68,6 +69,7 @@ pub fn of(entries: &[Arc<Entry>]) -> Value {
             route.path,
         );
     }
+
     let file = json!({ "$ref": "#/components/schemas/OfferFile" });
     let quote = &mut all["components"]["schemas"]["QuoteRequest"];
     // The quote's own `name` may stand in for the file's, so only the other members are shared.
@@ -90,6 +92,7 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
     let Some(parameters) = operation["parameters"].as_array_mut() else {
         return;
     };
+
     for parameter in parameters.iter_mut() {
         let or_empty = |words: &[&str]| {
             let words = [words, &[""]].concat();
@@ -109,6 +112,7 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
         };
         add(&mut parameter["schema"], keywords);
     }
+
     if idempotency_key::counts_for(method, path) {
         let name = idempotency_key::HEADER;
         let most = idempotency_key::KEY_MAX_BYTES;
@@ -176,6 +180,7 @@ fn limits() -> Vec<Addition> {
     let text = |most: usize| json!({ "minLength": 1, "maxLength": most });
     let day = json!({ "format": "date" });
     let amount = json!({ "pattern": r"^[-+]?[0-9]{0,12}(\.[0-9]*)?$" });
+
     let mut all = vec![
         ("GatewayGiveRecord", "fields", fields),
         ("GatewayInvite", "customer", json!({ "pattern": r"\S" })),
@@ -208,6 +213,7 @@ fn limits() -> Vec<Addition> {
         ),
         ("InvoiceLine", "name", text(NAME_MAX_CHARS)),
     ];
+
     all.extend(
         ["vat_total", "total_with_vat", "paid_amount"]
             .map(|member| ("Invoice", member, amount.clone())),
@@ -243,6 +249,7 @@ fn offer_file() -> Value {
         &["kwh"],
         json!({ "from": time, "to": time, "hours": hours, "days": days, "kwh": amount }),
     );
+
     let price = json!({
         "currency": pattern("[A-Za-z]{3}"),
         "once": amount,
@@ -263,6 +270,7 @@ fn offer_file() -> Value {
         &["answer"],
         json!({ "answer": answer, "min": bound, "max": bound, "is": is }),
     );
+
     let members = json!({
         "name": { "type": "string", "minLength": 1, "maxLength": NAME_MAX_BYTES },
         "category": word(Category::iter().map(Category::as_str).collect()),

@@ -37,6 +37,7 @@ pub async fn list_intents(
         wait,
     } = request;
     let until = Instant::now() + waiting_time(wait)?;
+
     let wanted = IntentFilter::read(ListIntents {
         category,
         area,
@@ -46,6 +47,7 @@ pub async fn list_intents(
         ..ListIntents::new()
     })?;
     let mut listing = intents::await_list(&api, &wanted, until).await?;
+
     // The key may have ended while the call waited.
     api.run(UseKey(caller.hash)).await?;
     listing

@@ -80,6 +80,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     };
     let sweeping = tokio::spawn(keep_sweeping(api.clone()));
     let log = AccessLog::new(router::routes(), api.kept());
+
     let server = Arc::new(Server {
         keys: ApiKeyCheck::new(api.clone()),
         log,
@@ -91,6 +92,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     let limits = ConnectionLimits::default();
     let mut connections = JoinSet::new();
     let mut accept_errors = LogLimiter::default();
+
     loop {
         tokio::select! {
             biased;
@@ -110,6 +112,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
             },
         }
     }
+
     webhooks.abort();
     sweeping.abort();
     reloading.abort();
@@ -135,6 +138,7 @@ impl Server {
                 socket::converse(stream, pace, stopping, answer).await;
             }
         };
+
         tokio::select! {
             () = served => {}
             () = slot.evicted() => {}
@@ -147,10 +151,12 @@ impl Server {
             let line = self.log.begin(&mut request);
             return line.end(self.answer_program(request, Some(&slot)).await);
         };
+
         // A call that was meant for another process must not be passed on, or it might come back.
         if !shards.recognises(credential) {
             return closing(refusal(Refusal::Unauthorized {}));
         }
+
         request.extensions_mut().insert(FromShard);
         let mut response = if !slot.promote(Pool::Nodes) {
             closing(refusal(Refusal::Busy {}))
@@ -164,6 +170,7 @@ impl Server {
         } else {
             self.answer_program(request, None).await
         };
+
         response
             .headers_mut()
             .insert(RECOGNISED, HeaderValue::from_static("true"));
@@ -194,6 +201,7 @@ impl Server {
                 }
             };
         }
+
         let mut response = rewritten(
             socket::answer(request, self.router.clone(), self.pace).await,
             &uri,

@@ -109,6 +109,7 @@ mod tests {
             opened(Method::GET, "peers/ana?limit=1").unwrap(),
             "/v1/peers/ana?limit=1"
         );
+
         for path in
             "export backup backups stop lock unlock passphrase open query import keys agents mirror"
                 .split(' ')

@@ -72,6 +72,7 @@ pub async fn checked(url: String, allows_private: bool) -> Result<String, NodeRe
         .host()
         .filter(|host| !host.is_empty())
         .ok_or(NodeRefusal::BadWebhook {})?;
+
     if !allows_private {
         let found = tokio::net::lookup_host((host.trim_matches(['[', ']']), 0)).await;
         if uri.scheme_str() != Some("https")
@@ -198,6 +199,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
     } else {
         Reach::PublicOnly
     };
+
     // The names of systems are secret while the node is locked, so each is known by a hash of its
     // webhook.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
@@ -222,6 +224,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
                     if delivery.delivered == Some(news) {
                         continue;
                     }
+
                     match delivery.not_before {
                         Some(at) if is_ahead(at) => wake = wake.min(at),
                         Some(_) => {
@@ -244,6 +247,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
                 }
             }
         }
+
         tokio::select! {
             Ok(()) = feed.changed() => sleep(POLLS_APART).await,
             (number, _) = node.event_buffer.next_of("intent", last_wish) => {
@@ -349,6 +353,7 @@ fn post(
     let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true)
         .post(&bell.webhook.url)
         .config();
+
     let sent = (request
         .http_status_as_error(false)
         .https_only(reach == Reach::PublicOnly)
@@ -358,6 +363,7 @@ fn post(
     .header(HEADER_WEBHOOK_TIMESTAMP, seconds.to_string())
     .header(HEADER_WEBHOOK_SIGNATURE, signature)
     .send(body);
+
     let answer = match sent {
         Err(ureq::Error::BadUri(_) | ureq::Error::RequireHttpsOnly(_)) => {
             return Some((AttemptOutcome::Refused, 0, Duration::ZERO));

@@ -19,6 +19,7 @@ pub fn reword(error: &mut ErrorBody) {
     {
         error.message = message.to_owned();
     }
+
     if let Some(advice) =
         advice(&error.id).or_else(|| names_a_command(&error.r#try).then(|| general(code).1))
     {

@@ -153,6 +153,7 @@ impl Database {
         if statements.is_empty() {
             return tx.rollback().await;
         }
+
         answer(tx.inner.batch_execute(&statements)).await?;
         tx.commit().await
     }
@@ -174,6 +175,7 @@ impl Database {
                 .await?
                 .pop();
         }
+
         tx.rollback().await?;
         Ok(position)
     }
@@ -226,6 +228,7 @@ impl Database {
         } else {
             tx.make_equal(people).await
         };
+
         // A company's own constraint may be deferred, and then fails the commit.
         let outcome = match written {
             Ok(()) => tx.commit().await,
@@ -255,6 +258,7 @@ impl Database {
             tx.execute("DELETE FROM allod.writer WHERE node = $1", &[tx.node()])
                 .await?;
         }
+
         if has("held") || has("lent") {
             let mut after = String::new();
             loop {
@@ -285,6 +289,7 @@ impl Database {
         )
         .await?;
         answer(inner.batch_execute(SETTINGS)).await?;
+
         Ok(Tx {
             inner,
             warnings,
@@ -389,6 +394,7 @@ impl Tx<'_> {
                 records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
             }
         }
+
         let lenders = column(&loans, |row| row.0);
         let grants = column(&loans, |row| &row.2.grant);
         let owners = column(&records, |row| row.0);
@@ -396,6 +402,7 @@ impl Tx<'_> {
         let kinds = column(&records, |row| &row.2.kind);
         let names = column(&records, |row| &row.2.id);
         let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
+
         // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
         let are_new =
             people.len() > 1 && self.query::<bool>(HAVE_ROWS, &[texts(&ids)]).await? == [false];
@@ -405,6 +412,7 @@ impl Tx<'_> {
             self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)])
                 .await?;
         }
+
         let put =
             |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
         let customers = column(&loans, |row| &row.1.customer);
@@ -422,6 +430,7 @@ impl Tx<'_> {
             (&untils, Type::TIMESTAMPTZ_ARRAY),
             (&are_cut, Type::BOOL_ARRAY),
         ];
+
         self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held)
             .await?;
         let fields = column(&records, |row| &row.2.fields);

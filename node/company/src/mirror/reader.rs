@@ -58,6 +58,7 @@ impl<'a> Reader<'a> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
+
         let mut people = Vec::new();
         let mut spent_bytes = 0;
         while !self.unread.is_empty() && spent_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
@@ -72,6 +73,7 @@ impl<'a> Reader<'a> {
             spent_bytes += some.iter().map(size_bytes).sum::<usize>();
             people.extend(some);
         }
+
         let is_whole = self.unread.is_empty();
         Ok(Batch {
             people,
@@ -97,6 +99,7 @@ impl<'a> Reader<'a> {
             is_last = more.len() < LISTED_AT_ONCE;
             people.extend(more);
         }
+
         people.sort_unstable();
         // Somebody may have moved on between two steps.
         people.dedup();

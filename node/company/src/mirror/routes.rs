@@ -31,6 +31,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
     if !api.is_company() {
         return None;
     }
+
     let status = super::check(api).await.ok()??;
     Some(match status.fault {
         Some(fault) => Check::bad("mirror", "mirror-down")
@@ -73,6 +74,7 @@ async fn still_leaving(others: &Others) -> Vec<u8> {
         }
         tokio::time::sleep(LEAVING_PAUSE).await;
     }
+
     leaving
         .into_iter()
         .chain(others.missing())

@@ -98,6 +98,7 @@ impl From<PersonView> for Person {
                 records: records.collect(),
             }
         });
+
         Self {
             id: view.id,
             customer: view.customer.map(text),

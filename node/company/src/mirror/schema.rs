@@ -63,6 +63,7 @@ pub(super) fn parts() -> Vec<(String, String)> {
         );
         parts.push(view(kind, "", &query));
     }
+
     // These are for roles that may see one purpose. Without the barrier, their own conditions could
     // see other rows.
     for (term, word) in Purpose::words() {

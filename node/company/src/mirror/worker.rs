@@ -147,6 +147,7 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
                             "the mirror is down"
                         );
                     }
+
                     pause = if before.is_none() {
                         RETRY
                     } else {
@@ -174,6 +175,7 @@ async fn follow_company(
     while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
         sleep(ROUND).await;
     }
+
     let before = settle(node, health).await?;
     let following = async {
         follow(node, health, feed).await?;
@@ -188,6 +190,7 @@ async fn follow_company(
         }
         Ok(())
     };
+
     tokio::select! {
         outcome = following => outcome,
         outcome = changed => outcome,
@@ -208,6 +211,7 @@ async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
             leave(old, &mirror.node, node, next.are_gone).await?;
         }
+
         node.engine.run(FollowSetting(next.at)).await?;
         health.forget();
     }
@@ -218,6 +222,7 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
     let Some(mut writer) = Writer::connect(node, health).await? else {
         return Ok(());
     };
+
     let mut reader = Reader::after(node, writer.progress.cursor);
     let mut batch = Batch::default();
     let mut beat_at = Instant::now();
@@ -228,10 +233,12 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
             writer.retry().await?;
             retry_at = Instant::now() + RETRY;
         }
+
         let is_asked = health.asked.notified().now_or_never().is_some();
         let is_news = !batch.people.is_empty() || batch.is_last && !writer.progress.is_filled;
         let is_due = is_news || is_asked || beat_at <= Instant::now();
         feed.mark_unchanged();
+
         // The next batch is read while this one is written. Its people have moved on in the feed if
         // it gets stale.
         let writing = async {
@@ -247,6 +254,7 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
         if is_due {
             beat_at = Instant::now() + HEARTBEAT;
         }
+
         if batch.people.is_empty() && writer.progress.is_filled {
             tokio::select! {
                 _ = feed.changed() => {}
@@ -279,6 +287,7 @@ impl<'a> Writer<'a> {
         if mirror.is_unreviewed {
             return Err(Stop::Unreviewed);
         }
+
         let mut database = Database::connect(
             &Target::parse(url).map_err(|_| Fault::Lost)?,
             &mirror.node,
@@ -287,6 +296,7 @@ impl<'a> Writer<'a> {
         .await?;
         let mut found = database.position().await?.unwrap_or(0);
         let mut sent = health.sent.load(Ordering::Relaxed);
+
         // All that a former writer committed beyond the confirmed cursor is written again from
         // there.
         let is_former =
@@ -295,11 +305,13 @@ impl<'a> Writer<'a> {
             found = database.advance().await?;
             sent = found;
         }
+
         // Two writers that took over from each other in turn would bring back what the other has
         // removed.
         if sent != 0 && found > sent {
             return Err(Fault::Replaced.into());
         }
+
         let cuts = LogLimiter::default();
         if let Some(known) = mirror
             .progress
@@ -313,6 +325,7 @@ impl<'a> Writer<'a> {
                     "the mirror lacks a view, which could not be created"
                 );
             }
+
             let progress = Progress {
                 fence: found,
                 ..known
@@ -326,11 +339,13 @@ impl<'a> Writer<'a> {
                 cuts,
             }));
         }
+
         if mirror.progress.is_some() {
             tracing::warn!(
                 "the mirror's database is not as it was last confirmed, and is filled again"
             );
         }
+
         let cursor = node.engine.output(RefillMirror).await?;
         // The fence jumps to the clock in microseconds, so that no backup from before can hold a
         // later one.
@@ -345,6 +360,7 @@ impl<'a> Writer<'a> {
             cursor,
             is_filled: false,
         };
+
         let mut writer = Self {
             node,
             health,
@@ -370,6 +386,7 @@ impl<'a> Writer<'a> {
             let Some(last) = found.pop() else {
                 return Ok(());
             };
+
             let unlisted = self.node.engine.output(Unlisted(ids)).await?;
             if !unlisted.is_empty() {
                 self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent)))
@@ -401,6 +418,7 @@ impl<'a> Writer<'a> {
                 break;
             }
         }
+
         if self.progress.fence == fence {
             Ok(())
         } else {
@@ -459,6 +477,7 @@ impl<'a> Writer<'a> {
                 }
             }
         }
+
         self.except.retain(|other| *other != person.id);
         self.except.push_back(person.id);
         if self.except.len() > EXCEPTIONS_MAX {

@@ -13,6 +13,7 @@ pub async fn keep_selling(api: Api) {
     if !api.is_company() || !board_sync::works_at_markets(&api) {
         return;
     }
+
     let mut changes = markets::ours::changes(&api);
     loop {
         changes.mark_unchanged();
@@ -32,6 +33,7 @@ async fn work(api: &Api) {
         // An unlock ends this pause. It passes by itself only if the engine was busy.
         return tokio::time::sleep(outbox::LOOK_EVERY).await;
     };
+
     ours.retain(|(market, _)| !market.sells.is_empty());
     api.kept::<board_sync::BoardSync>().follow(&ours);
     let at_markets = ours.iter().map(|(_, client)| async {

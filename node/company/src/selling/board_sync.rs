@@ -123,9 +123,11 @@ impl BoardSync {
         let Some(reading) = locked(&self.readings).get(client.url()).cloned() else {
             return true;
         };
+
         let mut allowance = reading.turn.lock().await;
         let mut unread = self.boards().boards_at(client.url());
         let mut is_current = true;
+
         // Each board gets one page in turn, so that a long one holds up no other.
         while !unread.is_empty() && allowance.is_left(Instant::now()) {
             for board in std::mem::take(&mut unread) {
@@ -153,6 +155,7 @@ impl BoardSync {
         if page.more {
             allowance.spend(Instant::now());
         }
+
         let new = self
             .boards()
             .take((client.url(), board), &after, &page, now())
@@ -189,6 +192,7 @@ pub async fn keep_following(api: &Api, client: &Client) {
                 .ok()
                 .map(|about| Duration::from_secs(about.round_s));
         }
+
         let pause = match round {
             Some(round) if is_current => round.clamp(PAUSE_MIN, PAUSE_MAX),
             _ => RETRY,
@@ -202,6 +206,7 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
     if !works_at_markets(api) {
         return Ok(());
     }
+
     let following = api.kept::<BoardSync>();
     let ours = markets::ours::clients(api).await?;
     following.follow(&ours);

@@ -104,6 +104,7 @@ impl Boards {
                 areas: market.areas.clone(),
                 boards: BTreeMap::new(),
             };
+
             // Wishes outside our areas were passed over, so other areas need the boards from their
             // start.
             let mut same = before
@@ -124,6 +125,7 @@ impl Boards {
             }
             self.markets.insert(market.url.clone(), followed);
         }
+
         for mut listed in before
             .into_values()
             .flat_map(|followed| followed.boards.into_values())
@@ -148,6 +150,7 @@ impl Boards {
         let Some(Followed { areas, boards }) = self.markets.get_mut(market) else {
             return Ok(Vec::new());
         };
+
         let Some(listed) = boards
             .get_mut(board)
             .filter(|listed| *listed.after == *after)
@@ -157,6 +160,7 @@ impl Boards {
         if page.restarted {
             listed.clear(&mut self.heard);
         }
+
         let mut new = Vec::new();
         let latest = now.after(WISH_LIFETIME_MAX + LIFETIME_SLACK);
         for (id, wish) in wishes_of(page) {
@@ -168,6 +172,7 @@ impl Boards {
                 new.push(id);
             }
         }
+
         for gone in &page.gone {
             let id = HEXLOWER
                 .decode(gone.as_bytes())
@@ -179,6 +184,7 @@ impl Boards {
                 listed.remove(&mut self.heard, number);
             }
         }
+
         listed.after = page.next.as_str().into();
         self.make_room();
         new.retain(|id| self.heard.numbers.contains_key(id));
@@ -262,6 +268,7 @@ impl Boards {
                 inbox: inbox.clone(),
             }));
         }
+
         let board = Board::of(BoardKind::Wishes, need.category, &need.area);
         let pages = self.markets.iter().filter_map(|(url, followed)| {
             Some((
@@ -316,6 +323,7 @@ impl Listed {
             need,
             listed_by: 0,
         });
+
         if self
             .wishes
             .insert(number, Arc::clone(&self.after))
@@ -324,6 +332,7 @@ impl Listed {
             heard.listed_by += 1;
             self.bytes += heard.bytes();
         }
+
         merged.keys.insert(number, inbox);
         if merged.keys.len() > KEYS_MAX {
             merged.keys.pop_first();

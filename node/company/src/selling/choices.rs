@@ -57,6 +57,7 @@ pub async fn keep_taking(api: &Api, client: &Client) {
             if outbox.open(api, client, &secret, renews).await.is_ok() {
                 read(client, &secret, &mut after, &found).await;
             }
+
             pause = if began.elapsed() > LOOK_EVERY {
                 RETRY_FIRST
             } else {
@@ -103,10 +104,12 @@ async fn read(
         else {
             return;
         };
+
         if !mail.missing.is_empty() {
             *after = None;
             return;
         }
+
         if let Some(page) = mail.boxes.into_iter().next() {
             for post in page
                 .items
@@ -143,6 +146,7 @@ async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
             else => return,
         };
         let Some(mut choice) = choice else { continue };
+
         // An engine that is busy, or a disk that is full, is no verdict.
         let verdict = api
             .output(TakeChoice {

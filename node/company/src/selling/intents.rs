@@ -102,6 +102,7 @@ impl IntentFilter {
         let area = request
             .area
             .map(|word| Area::parse(&word).ok_or_else(|| bad("area")));
+
         Ok(Self {
             category: category.transpose()?,
             area: area.transpose()?,
@@ -135,6 +136,7 @@ impl IntentFilter {
         let Some(cursor) = &self.page.after else {
             return Ok(None);
         };
+
         let read = |(run, number): (&str, &str)| {
             Some((u64::from_str_radix(run, 16).ok()?, number.parse().ok()?))
         };
@@ -176,6 +178,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     if sent.revision == Some(revision) {
         return Ok(sent);
     }
+
     let mut open = Vec::new();
     let mut page = Page {
         limit: READ_AT_ONCE,
@@ -210,6 +213,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
             break;
         }
     }
+
     open.sort_by_key(|(arrived, _)| *arrived);
     let numbers: HashMap<_, _> = sent
         .wishes
@@ -260,6 +264,7 @@ pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failu
             None => of_customer(api, &id.long()).await?,
         });
     }
+
     listing.items = described(api, open).await?;
     Ok(listing)
 }
@@ -281,6 +286,7 @@ fn select(
             now < brief.until && wanted.fits(Source::Customers, brief.category, &brief.area)
         })
         .map(|(number, brief)| (*number, brief.id, None));
+
     let of_boards = (boards
         .wishes()
         .iter()
@@ -291,6 +297,7 @@ fn select(
     .map(|(number, id, need)| (number, id, Some(need)));
     let mut fitting = Vec::from_iter(of_customers.chain(of_boards));
     let found = fitting.len();
+
     let is_ahead = |number: u64, after: u64| {
         if wanted.is_newest_first {
             number < after
@@ -310,6 +317,7 @@ fn select(
     let next =
         (fitting.len() > wanted.page.limit).then(|| cursor(fitting[wanted.page.limit - 1].0));
     fitting.truncate(wanted.page.limit);
+
     let listing = IntentsJson {
         items: Vec::new(),
         cursor: next.clone().unwrap_or_else(|| cursor(boards.last_number())),
@@ -318,6 +326,7 @@ fn select(
         behind: to_texts(&behind),
         cut: boards.is_cut(),
     };
+
     Ok((
         listing,
         fitting
@@ -345,6 +354,7 @@ pub async fn await_list(
                 () = reached(api.stopping()) => false,
                 _ = events.next_of(EVENT, seen) => true,
             };
+
         if !has_news {
             return Ok(listing);
         }
@@ -371,6 +381,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
         board_sync::ask(api).await?;
         fitting = known().await?;
     }
+
     if fitting.len() > 1 {
         let fits = some_of(fitting.iter().map(|open| open.id.long()));
         return Err(Refusal::Ambiguous {
@@ -379,6 +390,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
         }
         .into());
     }
+
     // Nothing is kept of a wish that has ended. A whole id was copied from a listing, so its wish
     // was open once.
     fitting
@@ -460,6 +472,7 @@ pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>
                 .collect();
             QUOTES_PER_SELLER_MAX.saturating_sub(quotes.len())
         };
+
         IntentJson {
             quotes_left: (left < QUOTES_PER_SELLER_MAX).then_some(left),
             ..json

@@ -60,6 +60,7 @@ pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOffer
         .await?;
     outbox::post_now(api, view.id).await;
     let mut shown = show(api, &view.id.long(), reader).await?;
+
     for _ in 0..FOLLOWER_LOOKS {
         if shown.state == OfferDelivery::Sent || shown.followers == Some(0) {
             break;
@@ -106,6 +107,7 @@ pub async fn quote(
         let [offer, wish] = [offer.category, category].map(|category| category.as_str().to_owned());
         return Err(NodeRefusal::OtherCategory { offer, wish }.into());
     }
+
     if of_customer.is_some() {
         let id = api
             .output(QuotePeer {
@@ -117,6 +119,7 @@ pub async fn quote(
             .id;
         return show(api, &id.long(), reader).await;
     }
+
     let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
     let wish = board_sync::whole(api, wish_id).await?.ok_or_else(over)?;
     let id = api.output(QuoteBoard { wish, offer }).await?.id;
@@ -146,6 +149,7 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
             ));
         }
     };
+
     let given = [
         ("name", quote.name.map(Value::from)),
         ("valid", quote.valid.map(Value::from)),
@@ -190,6 +194,7 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
             ..describe(api, view, &followers, &roster, reader)
         });
     }
+
     Ok(Items {
         items,
         next: listing.next,
@@ -248,6 +253,7 @@ fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
         }
         (.., None) => at_markets().any(|has| has) || followers.received.contains(&view.id),
     };
+
     if is_sent {
         OfferDelivery::Sent
     } else {
@@ -280,6 +286,7 @@ fn describe(
     let is_owner = reader == Reader::Owner;
     let is_standing = view.wish.is_none() && view.ended.is_none();
     let named: &[_] = if is_owner { &view.chosen_by } else { &[] };
+
     OwnOfferJson {
         offer: view.id.long(),
         name: view.offer.name.clone(),

@@ -97,6 +97,7 @@ impl Outbox {
         if retries.len() >= RETRIES_MAX {
             retries.retain(|_, retry| retry.until > now);
         }
+
         if retries.len() < RETRIES_MAX {
             retries.insert(
                 key,
@@ -124,6 +125,7 @@ impl Outbox {
         if own.is_open && !renews {
             return Ok(());
         }
+
         own.is_open = false;
         let is_lost = client.open(secret).await?.created;
         if is_lost
@@ -136,6 +138,7 @@ impl Outbox {
                 .map_err(|_| MarketError::Unreachable)?;
             own.posted_again = Some(Instant::now());
         }
+
         own.is_open = true;
         locked(&self.retries).remove(&(client.url().clone(), None));
         self.woken.send_replace(());
@@ -147,6 +150,7 @@ impl Outbox {
         if postings.is_empty() {
             return None;
         }
+
         self.signed.send_replace(());
         let boxes = api.output(ChoiceBoxes).await.ok()?;
         let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
@@ -156,6 +160,7 @@ impl Outbox {
                 .or_default()
                 .push(posting);
         }
+
         let mut calls = Vec::new();
         for (market, postings) in by_market {
             let own_box = boxes
@@ -167,6 +172,7 @@ impl Outbox {
                 self.post_at(api, api.markets().get(&market), own_box, postings),
             ));
         }
+
         calls.sort_by_key(|(is_foreign, _)| *is_foreign);
         let calls = Vec::from_iter(calls.into_iter().map(|(_, call)| call));
         let refusals: Vec<_> = stream::iter(calls)
@@ -192,6 +198,7 @@ impl Outbox {
             {
                 continue;
             }
+
             // A choice must find the box that the offer names.
             let opened = match own {
                 Some(secret) => self.open(api, &client, secret, false).await,
@@ -224,6 +231,7 @@ impl Outbox {
             let _ = api.run(Posted::Stored(posting)).await;
             return None;
         };
+
         if is_final(&posting.to, &error) {
             let _ = api.run(Posted::Refused(posting)).await;
             // A wish's box is closed with it.
@@ -240,6 +248,7 @@ impl Outbox {
             };
             return Some(if is_gone { over } else { error }.at(&market));
         }
+
         let refused = matches!(error, MarketError::Refused { .. }).then_some(offer);
         let is_ours_silent = refused.is_none() && posting.market.named_by != NamedBy::Others;
         let id = error.at(&market).id;
@@ -330,6 +339,7 @@ pub async fn keep_posting(api: &Api) {
                 break;
             }
         }
+
         let latest = began + LOOK_EVERY;
         tokio::select! {
             _ = woken.changed() => {}

@@ -45,6 +45,7 @@ pub(super) async fn invite(call: &Call) -> Response {
         }
         away.get_or_insert(answer);
     }
+
     match away {
         Some(away) => away,
         None => call.at(call.shards.own()).await,
@@ -117,6 +118,7 @@ pub async fn keep_counting(api: Api) {
     let Some(shard) = &api.node().shard else {
         return;
     };
+
     let mut moved = api.event_buffer().changes.feed();
     moved.mark_changed();
     loop {

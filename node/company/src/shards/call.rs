@@ -143,6 +143,7 @@ impl Call {
         if self.is_part {
             headers.insert(ALONE, HeaderValue::from_static("true"));
         }
+
         if self.port == Port::Gateway {
             headers.extend(
                 given
@@ -154,6 +155,7 @@ impl Call {
             }
             return self.shards.send(shard, request).await;
         }
+
         let kept = given
             .iter()
             .filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);
@@ -211,6 +213,7 @@ pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gath
     };
     let mut answers = Vec::new();
     let mut away = Vec::new();
+
     for (shard, answer) in join_all(calls.into_iter().map(fetch)).await {
         match answer {
             Err(refused) if refused.response.status().is_server_error() => {
@@ -219,10 +222,12 @@ pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gath
             answer => answers.push((shard, answer?)),
         }
     }
+
     away.sort_by_key(|(shard, _)| *shard);
     if answers.is_empty() && !away.is_empty() {
         return Err(away.swap_remove(0).1);
     }
+
     let (missing, refusals) = away.into_iter().unzip();
     Ok(Gathered {
         answers,

@@ -59,6 +59,7 @@ async fn connect(endpoint: &Endpoint) -> Result<Box<dyn Stream>, Away> {
     let stream = TcpStream::connect(address)
         .await
         .map_err(|_| Away::NoAnswer)?;
+
     // Without it a call is only slower.
     let _ = stream.set_nodelay(true);
     let host = stream.peer_addr().map_err(|_| Away::NoAnswer)?.ip();
@@ -69,6 +70,7 @@ async fn connect(endpoint: &Endpoint) -> Result<Box<dyn Stream>, Away> {
             Err(Away::Certificate)
         };
     };
+
     let provider = Arc::new(aws_lc_rs::default_provider());
     let pinned = Arc::new(Pinned {
         hash,
@@ -80,6 +82,7 @@ async fn connect(endpoint: &Endpoint) -> Result<Box<dyn Stream>, Away> {
         .map_err(|_| Away::NoAnswer)?
         .dangerous()
         .with_custom_certificate_verifier(pinned);
+
     match TlsConnector::from(Arc::new(config.with_no_client_auth()))
         .connect(ServerName::from(host), stream)
         .await

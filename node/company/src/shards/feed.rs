@@ -39,6 +39,7 @@ pub(super) async fn read(call: &Call) -> Outcome {
                 () = sleep_until(until) => true,
                 outcome = news(call, &positions) => outcome.map(|()| true)?,
             };
+
         if !looks_again {
             return match owing {
                 Some(refusal) if page.items.is_empty() => Err(refusal),
@@ -67,6 +68,7 @@ async fn next_page(
         )
     };
     positions.cover(&shards);
+
     // A cursor that names a shard which does not exist is from before the database went back.
     let read_on = if positions.is_within(&shards) {
         Some(pages(positions).await?)
@@ -88,6 +90,7 @@ async fn next_page(
     };
     let mut items = Vec::new();
     let mut served = Vec::new();
+
     for (shard, page) in answers {
         let position = positions
             .0
@@ -99,11 +102,13 @@ async fn next_page(
         if items.len() + page.items.len() > limit {
             continue;
         }
+
         position.after = Some(page.cursor.parse()?);
         position.is_relisting &= page.items.len() == share;
         served.extend(page.items.first().map(|_| shard));
         items.extend(page.items);
     }
+
     // A shard that had a turn goes last, so that none starves if there are more shards than places
     // on a page.
     positions
@@ -119,6 +124,7 @@ async fn next_page(
         .iter()
         .zip(refusals)
         .find_map(|(shard, refused)| owes(*shard).then_some(refused));
+
     Ok((
         FeedJson {
             items,
@@ -183,6 +189,7 @@ pub(super) async fn done(call: &Call) -> Outcome {
     if !positions.is_within(&shards_for(call, &positions).await?) {
         return Err(Refusal::OldCursor {}.into());
     }
+
     let part = |one: &Position| {
         Some((
             one.shard,

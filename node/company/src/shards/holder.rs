@@ -59,6 +59,7 @@ async fn first_that_knows(call: &Call, homes: Vec<u8>) -> Outcome {
             }
             response = *refused.response;
         }
+
         if !response.status().is_server_error() {
             return Ok(response);
         }

@@ -26,6 +26,7 @@ pub(super) async fn people(call: &Call) -> Outcome {
     {
         return Err(gathered.refusals.swap_remove(0));
     }
+
     merged(call, gathered, |person| {
         person["person"].as_str().map(str::to_owned)
     })
@@ -71,6 +72,7 @@ fn merged(
     } else {
         None
     };
+
     Ok(Json(MergedItems {
         items,
         next,

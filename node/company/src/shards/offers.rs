@@ -22,6 +22,7 @@ pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> 
             None => all.push(view),
         }
     }
+
     for offer in all
         .iter_mut()
         .filter(|offer| !is_whole && offer.intent.is_none() && offer.is_taken_down())
@@ -29,6 +30,7 @@ pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> 
         // The followers of a missing shard may still hold it.
         offer.state = OfferDelivery::Queued.into();
     }
+
     all.sort_by_key(|offer| offer.issued_ms);
     all
 }
@@ -43,18 +45,21 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     if view.state == decisive {
         known.state = view.state;
     }
+
     known.followers = known
         .followers
         .map(|count| count + view.followers.unwrap_or_default());
     known.markets.extend(view.markets);
     known.chosen_by.extend(view.chosen_by);
     known.choices.extend(view.choices);
+
     // A program gets no times, so for it they stay newest first within each shard.
     if known.choices.len() == known.chosen_by.len() {
         let both = known.choices.drain(..).zip(known.chosen_by.drain(..));
         (known.choices, known.chosen_by) =
             both.sorted_by_key(|(choice, _)| Reverse(choice.at)).unzip();
     }
+
     known.choices.truncate(CHOSEN_MAX);
     known.chosen_by.truncate(CHOSEN_MAX);
 }

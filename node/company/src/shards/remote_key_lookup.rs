@@ -30,6 +30,7 @@ pub async fn look_up(shards: &Arc<Shards>, authorization: &HeaderValue) -> Resul
         // The call fails at once, and says why.
         writers.push(shards.own());
     }
+
     for shard in writers {
         match timeout(PATIENCE, ask(shards, shard, authorization))
             .await
@@ -52,6 +53,7 @@ async fn ask(
     request
         .headers_mut()
         .insert(AUTHORIZATION, authorization.clone());
+
     // Only the key was sent, so the call itself is in no doubt.
     let certain = |failure| {
         if failure == Away::InDoubt.at(shard) {
@@ -65,6 +67,7 @@ async fn ask(
         .await
         .map_err(certain)?
         .into_parts();
+
     // A refusal is read too, which keeps the connection for the next guess.
     let json = buffered(shard, body, READ_MAX_BYTES)
         .await
@@ -72,6 +75,7 @@ async fn ask(
     if head.status == StatusCode::UNAUTHORIZED {
         return Ok(None);
     }
+
     let known = |KeyJson {
                      key,
                      name,
@@ -92,6 +96,7 @@ async fn ask(
             last_use: None,
         })
     };
+
     serde_json::from_slice(&json)
         .ok()
         .and_then(known)

@@ -84,6 +84,7 @@ async fn dispatch(
     let routing = route.map_or(Routing::Own, |route| route.routing);
     let missing = Missing::default();
     let other = router.named_shard(&mut request, &missing)?;
+
     if other.is_none()
         && matches!(
             (port, routing),
@@ -93,6 +94,7 @@ async fn dispatch(
         // The request is not kept, so that the handler can free a large body.
         return with_missing(handler.run(request).await, missing).await;
     }
+
     let (mut head, _) = request.into_parts();
     head.method = method;
     let api = router.api.clone();
@@ -106,6 +108,7 @@ async fn dispatch(
         is_part: false,
         missing,
     };
+
     let response = match other {
         Some(shard) => call.pass_to(shard).await?,
         None if port == Port::Gateway => at_gateway(&call, routing).await?,
@@ -121,6 +124,7 @@ impl ShardRouter {
         if self.port == Port::Gateway || request.extensions().get::<FromShard>().is_some() {
             return Ok(None);
         }
+
         let Some(named) = request.headers().get(SHARD) else {
             request.extensions_mut().insert(CompanyWide {
                 missing: missing.clone(),
@@ -128,6 +132,7 @@ impl ShardRouter {
             });
             return Ok(None);
         };
+
         let shard = named.to_str().ok().and_then(|text| text.parse().ok());
         let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
         Ok((shard != self.shards.own()).then_some(shard))
@@ -163,6 +168,7 @@ async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
         Routing::FeedDone => return feed::done(call).await,
         Routing::Own | Routing::Node | Routing::Selling(_) => {}
     }
+
     // The rest is the same on all shards, or the shard that gets it asks the others.
     Ok(
         if is_passed_on || is_for_first || call.shards.is_here(own) {
@@ -200,6 +206,7 @@ async fn with_missing(response: Response, missing: Missing) -> Outcome {
     if missing.is_empty() || !response.status().is_success() {
         return Ok(response);
     }
+
     let (mut parts, body) = response.into_parts();
     let bytes = axum::body::to_bytes(body, usize::MAX)
         .await
@@ -228,6 +235,7 @@ fn clients(api: &Api) -> Result<ShardClients, Failure> {
     let Some(shards) = api.shards() else {
         return Ok(Vec::new());
     };
+
     let others = shards
         .numbers()?
         .into_iter()

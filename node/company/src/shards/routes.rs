@@ -67,6 +67,7 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
         let homes = homes_of(person.as_bytes(), &shards.members());
         others.retain(|shard| homes.contains(&shard));
     }
+
     if found.is_empty() || !is_whole {
         found.extend(
             others
@@ -76,6 +77,7 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
                 .filter_map(|(_, answer)| answer.shard),
         );
     }
+
     match (&found[..], others.missing().first()) {
         ([], Some(shard)) => Err(away(*shard)),
         ([_, _, ..], _) if !is_whole => Err(Refusal::Ambiguous {

@@ -80,6 +80,7 @@ async fn whole_offer(call: &Call, others: &[u8], (holder, first): (u8, OwnOfferJ
     if first.intent.is_some() {
         return json(first);
     }
+
     let mut looks = 1..if call.head.method.is_safe() {
         1
     } else {
@@ -107,6 +108,7 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
         // The handler says what is wrong.
         return ask(call, call.shards.own()).await;
     }
+
     let mut filter: ListIntents = call.operation()?;
     let page = page(filter.limit.take(), filter.after.take())?;
     let until = Instant::now() + Duration::from_secs(wait);
@@ -144,6 +146,7 @@ async fn page_of_wishes(
         let Some(page) = part::<IntentsJson>(&asked, shard).await? else {
             continue;
         };
+
         all.found += page.found;
         all.cut = all.cut || page.cut;
         all.behind.extend(page.behind);
@@ -151,6 +154,7 @@ async fn page_of_wishes(
             has_more |= !page.items.is_empty();
             continue;
         }
+
         has_more |= page.next.is_some();
         let is_through = filter.newest && page.next.is_none();
         at.0.insert(
@@ -163,6 +167,7 @@ async fn page_of_wishes(
         );
         all.items.extend(page.items);
     }
+
     Ok(IntentsJson {
         next: has_more.then(|| at.written()),
         cursor: at.written(),

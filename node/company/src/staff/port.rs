@@ -98,6 +98,7 @@ impl Choice {
             tls_key: file,
             ..<_>::default()
         };
+
         Err(match Listener::bind(&settings, home).await {
             Ok(Some(listener)) => return Ok(listener),
             Err(NodeRefusal::GatewayPort { address, why }) => {
@@ -143,6 +144,7 @@ impl State {
         else {
             return StaffPageJson::default();
         };
+
         let url = format!(
             "{}://{host}:{port}",
             if certificate.is_some() {
@@ -152,6 +154,7 @@ impl State {
             }
         );
         let failing = self.serving.is_none();
+
         StaffPageJson {
             url: Some(url),
             failing,
@@ -176,12 +179,14 @@ impl State {
             };
             format!("{host}:{USUAL_PORT}")
         });
+
         let bad = || NodeRefusal::StaffAddress {
             address: address.chars().take(128).collect(),
         };
         let (host, port) = address.rsplit_once(':').ok_or_else(bad)?;
         let port = port.parse().map_err(|_| bad())?;
         let name = host.trim_matches(['[', ']']);
+
         // A certificate is for the one name that a browser is given.
         if name.is_empty()
             || !name.is_ascii()
@@ -189,6 +194,7 @@ impl State {
         {
             return Err(bad().into());
         }
+
         let secret = single_sign_on.then(|| {
             let mut random = zeroize::Zeroizing::new([0; 32]);
             allod_platform::rng().fill_bytes(&mut *random);
@@ -197,6 +203,7 @@ impl State {
         self.stop().await;
         let home = api.home();
         let is_same = self.choice.host == host;
+
         // The address is tried first, so that a mistake in it costs no tablet its trust.
         if let Err(error) = tokio::net::TcpListener::bind(&address).await {
             return Err(NodeRefusal::StaffPort {
@@ -205,6 +212,7 @@ impl State {
             }
             .into());
         }
+
         let lasts = |known: &StaffCertificateJson| {
             is_same && known.until.0 > api.now().after(RENEWED_WITHIN)
         };
@@ -221,6 +229,7 @@ impl State {
             certificate,
         };
         let listener = choice.bind(home).await?;
+
         choice.port = listener
             .url()
             .rsplit(':')
@@ -255,6 +264,7 @@ pub fn keep_open(api: Api, screens: Screens) {
     if !api.is_company() {
         return;
     }
+
     let port = api.kept::<Port>();
     port.screens.get_or_init(|| screens);
     let saved = fs::read(api.home().join(FILE))
@@ -263,6 +273,7 @@ pub fn keep_open(api: Api, screens: Screens) {
     if let Ok(mut state) = port.state.try_lock() {
         state.choice = saved.unwrap_or_default();
     }
+
     tokio::spawn(until_reached(api.stopping(), async move {
         loop {
             port.state.lock().await.resume(&api).await;
@@ -286,6 +297,7 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
     if !api.is_company() {
         return Err(Refusal::OnlyCompanies {}.into());
     }
+
     // A locked node refuses here, before anything is changed.
     api.run(allod_protocol::sharing::staff::ListLogins).await?;
     api.to_its_end(|api| async move {
@@ -359,6 +371,7 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
             response
         }
     };
+
     let served = async {
         if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
             socket::converse(stream, pace, api.stopping(), answer).await;

@@ -70,6 +70,7 @@ fn age_is_that_of_the_first_of_the_month() {
         [Ok(17), Ok(18)]
     );
     assert_eq!(age("2026-12-20", &as_of(2026, 12)), Ok(0));
+
     for unknown in ["", "--03-17", "1604-03-17", "2084-03-17"] {
         assert_eq!(
             age(unknown, &as_of(2026, 12)),
@@ -150,6 +151,7 @@ fn timed(first: Date, days: i64, length_s: i64, uses: impl Fn(i8) -> bool) -> Ve
             .to_datetime(jiff::Timestamp::from_second(start_s).unwrap())
             .hour()
     };
+
     starts
         .map(|start_s| Reading {
             start_s,
@@ -177,6 +179,7 @@ fn the_night_follows_the_local_clock_through_both_changes() {
             Err(Lack::HourlyReadings)
         );
     }
+
     let first = date(2026, 4, 1);
     assert_eq!(
         share(timed(first, 120, 7_200, |_| true)),
@@ -186,6 +189,7 @@ fn the_night_follows_the_local_clock_through_both_changes() {
         share(timed(first, 120, 3_600, |_| false)),
         Err(Lack::HourlyReadings)
     );
+
     let half_of_each_day = timed(first, 120, 3_600, |_| true)
         .into_iter()
         .step_by(2)
@@ -237,12 +241,14 @@ fn a_mean_needs_three_months_and_is_of_the_main_currency() {
         with(&["11-02 -90000 EUR Notaire", "11-28 900000 EUR Salaire"]),
         texts(["10000 EUR", "10000 EUR"])
     );
+
     let neither = [
         "11-04 -3000 EUR CB DARTY",
         "11-12 3000 EUR AVOIR CB DARTY",
         "11-16 -3000 EUR VIR CAMILLE ROUSSEL",
     ];
     assert_eq!(with(&neither), texts(["1250 EUR", "0 EUR"]));
+
     let odd = rent.map(|line| line.replace("EUR", "FR7612345"));
     assert_eq!(
         means(&odd.each_ref().map(String::as_str)),

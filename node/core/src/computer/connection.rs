@@ -54,6 +54,7 @@ impl Connection for Agents {
             };
             let mut interrupter = Interrupter(is_long_poll.then(|| agent.clone()));
             let (done, answer) = tokio::sync::oneshot::channel();
+
             let call = move || {
                 let answer = match request.into_parts() {
                     (head, None) => exchange(
@@ -72,6 +73,7 @@ impl Connection for Agents {
                 // Nobody waits if the caller gave up.
                 let _ = done.send(answer);
             };
+
             std::thread::Builder::new()
                 .name("market".to_owned())
                 .spawn(call)

@@ -84,6 +84,7 @@ fn fetch(
                 Ok(bytes)
             };
         }
+
         let to = response
             .headers()
             .get("location")
@@ -95,10 +96,12 @@ fn fetch(
         {
             origin.clone_from(other);
         }
+
         let path = to.strip_prefix(&origin).unwrap_or(to);
         if !path.starts_with('/') || path.starts_with("//") {
             break;
         }
+
         uri = format!("{origin}{path}")
             .parse()
             .map_err(|_| WebError::Redirected)?;
@@ -125,6 +128,7 @@ pub async fn post_one_click(url: &str, within: Duration) -> Result<(), WebError>
             false => Ok(()),
         }
     });
+
     tokio::time::timeout(within, posted)
         .await
         .ok()
@@ -217,6 +221,7 @@ mod tests {
                 stream.write_all(answer.as_bytes()).unwrap();
             }
         });
+
         for (path, cap, expected) in [
             ("here", 5, Ok(b"hello".to_vec())),
             ("file", 4, Err(WebError::TooLarge)),
@@ -234,6 +239,7 @@ mod tests {
                 expected
             );
         }
+
         let away = format!("http://127.0.0.1:{port}/away");
         let named = format!("http://localhost:{port}");
         assert_eq!(
@@ -265,6 +271,7 @@ mod tests {
                 "{url}"
             );
         }
+
         for local in [
             "10.1.1.1",
             "169.254.169.254",

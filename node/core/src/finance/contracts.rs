@@ -61,6 +61,7 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
     let Some(newest) = payments.last() else {
         return Vec::new();
     };
+
     // A company's rows do not show that the person's statements continue.
     let own = payments
         .iter()
@@ -74,12 +75,14 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
         ))
     });
     let mut found = Vec::new();
+
     for ((key, _), all) in named.into_group_map() {
         let said = said(key);
         let latest = &all[all.len().saturating_sub(PAYMENTS_MAX)..];
         if said == Some(false) {
             continue;
         }
+
         for series in series::find(payments, latest, said.is_some()) {
             let known_until = if series.last().is_foreign {
                 newest.day
@@ -92,6 +95,7 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
             }
         }
     }
+
     found.sort_by(|one, other| {
         (one.next, &one.key, &one.payments).cmp(&(other.next, &other.key, &other.payments))
     });

@@ -126,6 +126,7 @@ impl Corrections {
                 .into_iter()
                 .for_each(|place| this.companies[place].note(at, correction));
         }
+
         (0..this.companies.len()).for_each(|place| this.add_shown_name(place));
         Self { all, ..this }
     }

@@ -149,6 +149,7 @@ fn words(text: &str) -> Vec<Word> {
                 is_joined: before == "-",
             });
         }
+
         rest = next;
         before = gap;
     }
@@ -237,9 +238,11 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
                 .clone(),
         )
     };
+
     let numbers = text
         .split(|letter: char| !letter.is_ascii_digit())
         .filter(|digits| digits.len() >= 4);
+
     // Many labels and file names contain a year.
     let numbers = numbers.filter(|digits| digits.len() > 4 || !digits.starts_with("20"));
     numbers
@@ -268,6 +271,7 @@ impl Label {
                 text = text.replace(bank, "bank");
             }
         }
+
         let said = phrases(&text);
         let says = |set| has(&said, set);
         let means = means_of(told, &said);
@@ -280,6 +284,7 @@ impl Label {
         let party = side
             .as_ref()
             .map_or(Party::Nobody, |side| side.party(owner, is_french));
+
         let is_issuer = side.is_some_and(|side| {
             let name = joined(side.name());
             phrases(&name)
@@ -296,6 +301,7 @@ impl Label {
             Party::Unsure => means != Means::Unknown,
             Party::Other(_) => means != Means::DirectDebit && !owner.has_name(),
         };
+
         let is_alone = || {
             all().all(|word| {
                 word.names_nobody() || word.is_in(&lists.banks) || word.is_in(&lists.ends)
@@ -307,6 +313,7 @@ impl Label {
             || (says(&lists.repayment_alone)
                 && (party == Party::Owner && means != Means::Card || is_alone()));
         let is_saved = says(&lists.savings) || says(&lists.always_own);
+
         Self {
             means,
             party,
@@ -377,6 +384,7 @@ impl<'w> Side<'w> {
             };
             !is_monsieur && owner.named_by(&texts[from..]).is_some_and(ends_well)
         });
+
         let name: Vec<&Word> = self
             .name()
             .iter()

@@ -41,6 +41,7 @@ impl Labels {
         if let Some(known) = self.readings.get(&self.pattern[..]) {
             return known.clone();
         }
+
         let Guess {
             payee,
             category,
@@ -54,6 +55,7 @@ impl Labels {
             paid_by: means,
             is_filed_as_savings: label::is_savings(texts.heading),
         };
+
         // The digits of a repayment tell which card it repays.
         if !reading.label.is_repayment
             && self.readings.len() < REMEMBERED_MAX

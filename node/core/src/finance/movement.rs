@@ -141,6 +141,7 @@ impl Movements {
         let is_own = label.means != Means::Card
             && !is_charge
             && (label.party == Party::Owner || label.is_savings);
+
         // QIF marks a transfer between the owner's accounts with the other account in brackets as
         // its category.
         let other = row.text("counterparty_account");
@@ -158,6 +159,7 @@ impl Movements {
             true => Role::Income,
             false => Role::Spent,
         };
+
         let may_name_account =
             matches!(label.means, Means::Transfer | Means::Unknown) && !is_charge;
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
@@ -170,6 +172,7 @@ impl Movements {
             String::new()
         };
         let has_numbers = !other_account.is_empty() || !in_label.is_empty();
+
         self.all.push(Movement {
             payment: Payment {
                 record: row.id.as_str().into(),
@@ -213,6 +216,7 @@ impl Movements {
             self.skipped += 1;
             return None;
         }
+
         known.push(currency.into());
         known.last().cloned()
     }
@@ -234,10 +238,12 @@ impl Movements {
         if let Some(place) = self.places.get(name) {
             return *place;
         }
+
         self.places.insert(name.clone(), self.ledgers.len());
         if let Some(owner) = owner {
             owner.add_account(written);
         }
+
         self.ledgers.push(Ledger {
             account,
             names: [written.to_owned(), row.source.clone()],

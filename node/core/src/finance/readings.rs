@@ -150,6 +150,7 @@ impl Meters {
         let Some(amount) = amount(row.label("amount")) else {
             return;
         };
+
         let (unit, amount) = match row.label("unit").to_lowercase().as_str() {
             "kwh" => ("kWh", amount),
             "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
@@ -160,6 +161,7 @@ impl Meters {
             _ => (row.label("unit"), amount),
         };
         let commodity = key(row.label("commodity"));
+
         // A company or an earlier import may have written a register's own name.
         let direction = match row.label("direction") {
             ours @ ("" | "drawn" | "fed in" | "net") => ours,
@@ -193,6 +195,7 @@ impl Meters {
         let days = span.map_or(1, |(start, end)| {
             (end - start + DAY_SECONDS / 2) / DAY_SECONDS
         });
+
         // The date of a longer reading may be the day on which it was billed.
         let dated = if days <= 1 {
             day(row.label("date"), zone)
@@ -208,6 +211,7 @@ impl Meters {
         if first > self.today {
             return;
         }
+
         let of = (group.to_owned(), unit.to_owned());
         let shares = if days > 1 { days } else { 0 };
         let made = &mut self.made[usize::from(row.is_given())];
@@ -216,6 +220,7 @@ impl Meters {
             self.skipped += 1;
             return;
         }
+
         made.shares += shares;
         made.series += usize::from(is_new);
         let meter = self.name(row.label("meter"));
@@ -229,6 +234,7 @@ impl Meters {
             .or_insert((first, last));
         *from = first.min(*from);
         *to = last.max(*to);
+
         if let Some((start, end)) = span.filter(|(start, end)| end - start < SHORT_DAY_SECONDS) {
             series
                 .days
@@ -269,6 +275,7 @@ impl Meters {
                 counted.entry(day).or_default()[usize::from(meter == UNNAMED)]
                     .push(readings.counted(meter));
             }
+
             let total = |sides: &[Vec<Counted>; 2]| {
                 sides.iter().filter_map(|side| timed::total(side)).max()
             };
@@ -312,6 +319,7 @@ mod tests {
                 is_typed: false,
             })
             .collect();
+
         meters.add(
             &Row {
                 id: id.to_owned(),
@@ -342,6 +350,7 @@ mod tests {
                 &format!("commodity=c{number},date=2026-03-01,amount=1"),
             );
         }
+
         add(&mut meters, "own", 1, &format!("commodity=gas,{bill}"));
         assert_eq!(
             (meters.skipped, meters.series.len()),
@@ -362,6 +371,7 @@ mod tests {
         for (source, reading) in readings.iter().enumerate() {
             add(&mut meters, "", source, reading);
         }
+
         let days = meters
             .usage(&TimeZone::UTC)
             .into_iter()
@@ -399,6 +409,7 @@ mod tests {
         for (source, reading) in readings.iter().enumerate() {
             add(&mut meters, "", source, reading);
         }
+
         let march = "2026-03-01T00:00:00Z"
             .parse::<Timestamp>()
             .unwrap()
@@ -411,6 +422,7 @@ mod tests {
                 one.kwh.normalize()
             )
         };
+
         let readings = meters
             .usage(&TimeZone::UTC)
             .into_iter()

@@ -39,6 +39,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         if all[at].is_said_refund {
             all[at].role = Role::Refund;
         }
+
         let one = &all[at];
         let Some(payee) = &one.payment.payee else {
             continue;
@@ -46,11 +47,13 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         if one.role == Role::Spent {
             purchases.entry(payee.key.clone()).or_default().push(at);
         }
+
         let is_open =
             one.role == Role::Income && !one.label.is_income && one.payment.category != INCOME;
         if !is_open && !one.is_said_refund {
             continue;
         }
+
         let is_transfer = one.label.means == Means::Transfer;
         // Little but a refund comes back to a card, though a marketplace may pay a seller there.
         let is_to_card = (one.label.means == Means::Card || (is_cards[one.ledger] && !is_transfer))
@@ -62,6 +65,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             true => NAMED_WITHIN,
             false => UNNAMED_WITHIN,
         };
+
         let mut earlier: Vec<usize> = alike(&purchases, &payee.key)
             .flat_map(|places| places.iter().rev().take(COMPARED_MAX).copied())
             .filter(|place| days_between(all[*place].payment.day, one.payment.day) <= within)
@@ -76,6 +80,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             })
             .collect();
         let amount = one.payment.amount;
+
         earlier.sort_by_key(|place| {
             (
                 left[*place] != amount,
@@ -86,6 +91,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
         let is_store = |best: usize| {
             all[best].payment.category == SHOPPING && !label::is_marketplace(&payee.key)
         };
+
         let fits = |best: &usize| match one.label.is_refund {
             _ if is_sure => true,
             // An insurer calls it a refund when it pays a claim.
@@ -100,6 +106,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
                 left[*best] == amount || (left[*best] > amount && (!is_transfer || is_store(*best)))
             }
         };
+
         let Some(best) = earlier.first().copied().filter(fits) else {
             // The purchase may predate the files. Only a shop's refund counts then, since insurers
             // refund too.
@@ -114,12 +121,14 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             }
             continue;
         };
+
         let mut rest = amount;
         for place in earlier {
             let taken = rest.min(left[place]);
             rest -= taken;
             left[place] = left[place] - taken;
         }
+
         let decisive = &all[if one.has_own_category { at } else { best }].payment;
         let payee = all[best].payment.payee.clone();
         let category = decisive.category;
@@ -148,6 +157,7 @@ fn card_ledgers(all: &[Movement], ledgers: &[Ledger]) -> Vec<bool> {
             !one.is_credit && matches!(one.label.means, Means::Transfer | Means::DirectDebit),
         );
     }
+
     let is_card = |((is_repaid, debits, bills), ledger): ((bool, usize, usize), &Ledger)| {
         bills * STRAY_ONE_IN <= debits
             && (is_repaid || ledger.names.iter().any(|name| label::is_card_account(name)))
@@ -173,6 +183,7 @@ fn alike<'p>(
         .map(|(end, _)| &key[..end])
         .chain([key])
         .filter_map(|key| purchases.get(key));
+
     // '!' is the character after the space.
     let longer = purchases
         .range(format!("{key} ")..format!("{key}!"))

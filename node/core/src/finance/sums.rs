@@ -307,6 +307,7 @@ fn summed(
             month = payment.day.last_of_month();
             known.clear();
         }
+
         let place = *known
             .entry((&payment.currency, payment.category, group(payment)))
             .or_insert(sums.len());
@@ -317,6 +318,7 @@ fn summed(
             None => sums.push(part),
         }
     }
+
     sums.shrink_to_fit();
     sums
 }
@@ -362,6 +364,7 @@ impl Books {
                     *count += u64::from(sum.count);
                 }
             };
+
             if is_monthly {
                 let made = if group == Group::Payee {
                     &monthly.by_payee
@@ -394,6 +397,7 @@ impl Books {
                 .filter(|line| filter.admits(line));
             lines.extend(passed.take(skip.saturating_add(limit)));
         }
+
         lines.sort_by_key(|line| Reverse(line.payment.day));
         lines.into_iter().skip(skip).take(limit).collect()
     }
@@ -424,6 +428,7 @@ impl Books {
         let Some(payees) = &filter.payees else {
             return Box::new(range.rev());
         };
+
         let known = payees
             .iter()
             .filter_map(|name| self.sums.0[list as usize].places.get(name));
@@ -455,6 +460,7 @@ impl Books {
         {
             return BTreeSet::from([name.to_owned()]);
         }
+
         let words = format!(" {} ", payee::key(self.corrections.name(name)));
         let keyed = self
             .payees()

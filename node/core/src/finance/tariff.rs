@@ -88,16 +88,19 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
     if year.days() == 0 {
         return Err(Unpriced::NoReadings);
     }
+
     let has_meter_hours = price.rates.iter().any(|rate| rate.hours == Hours::Meter);
     if off_peak.is_empty() && has_meter_hours {
         return Err(Unpriced::NoOffPeak);
     }
+
     let bands = bands(price, kwh, off_peak).ok_or(Unpriced::OutOfRange)?;
     let zone = other_zone(price, year);
     let buckets = year.buckets(zone).ok_or(Unpriced::UnknownZone)?;
     if zone.is_some() && has_meter_hours {
         return Err(Unpriced::TwoClocks);
     }
+
     let cost = buckets
         .costs(&bands)
         .and_then(|energy| add_up(price, year, &energy))
@@ -128,6 +131,7 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
         }],
         Hours::Meter => off_peak.to_vec(),
     };
+
     let rates: Vec<_> = price
         .rates
         .iter()
@@ -142,6 +146,7 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
         .chain([0, DAY_MINUTES])
         .sorted()
         .dedup();
+
     let band = |(weekday, (from, to)): (usize, (u16, u16))| {
         let applies = |days: u8, ranges: &[HourRange]| {
             days & (1 << weekday) != 0 && ranges.iter().any(|range| range.covers(from))
@@ -156,6 +161,7 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
             millionths,
         })
     };
+
     (0..7)
         .cartesian_product(cuts.tuple_windows())
         .map(band)
@@ -167,6 +173,7 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
     let once = price.once.millionths()?;
     let monthly = price.monthly.millionths()?;
     let fixed = monthly.checked_mul(12)?.checked_add(once)?;
+
     // The fixed amounts and the energy, of which the fraction `times / over` is taken, in cents.
     let cents = |fixed: i128, energy: i128, times: i64, over: i64| {
         let unit = ENERGY_UNITS * i128::from(over);
@@ -177,6 +184,7 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
             unit * MILLIONTHS_A_CENT,
         )
     };
+
     let month = |(month, energy): (&Month, &i128)| {
         cents(
             monthly.checked_mul(month.covered_s.into())? / i128::from(month.length_s),
@@ -192,6 +200,7 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
     } else {
         (1, 1)
     };
+
     let total = cents(
         fixed,
         energy
@@ -202,6 +211,7 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
     )?;
     let once_cents = rounded(once, MILLIONTHS_A_CENT)?;
     let fixed_cents = rounded(fixed, MILLIONTHS_A_CENT)?;
+
     Some(Cost {
         total: Amount {
             cents: total,

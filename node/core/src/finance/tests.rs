@@ -33,6 +33,7 @@ fn books_of(name: &str, lines: &str) -> Books {
         } else {
             "a".into()
         };
+
         let cells = pairs.iter().map(|(field, text)| Cell {
             field: (*field).into(),
             of: None,
@@ -45,6 +46,7 @@ fn books_of(name: &str, lines: &str) -> Books {
             cells: cells.collect(),
         }
     };
+
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
         lines
             .lines()
@@ -116,6 +118,7 @@ fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_els
     ] {
         assert!(is_own("Camille Roussel", label), "{label}");
     }
+
     for label in [
         "VIR SEPA PAUL ROUSSEL",
         "VIR SEPA ROUSSEL PAUL",
@@ -138,6 +141,7 @@ fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_els
     ] {
         assert!(!is_own("Camille Roussel", label), "{label}");
     }
+
     for (name, label, expected) in [
         ("Chloé Müller", "UEBERWEISUNG CHLOE MUELLER", true),
         ("Anna de Vries", "Overboeking naar A. de Vries", true),
@@ -322,6 +326,7 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
             ("300".into(), CARD),
             "{label}"
         );
+
         let both = books(&format!("{card}11-05;-300;{label}\n12-05;-70;{label}"));
         assert_eq!(
             (spent(&both), left_out(&both)),
@@ -329,6 +334,7 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
             "{label}"
         );
     }
+
     for (more, expected) in [
         // These repay another card, a part of this card's debt, and a period that began before the
         // card's file.
@@ -432,6 +438,7 @@ fn neither_savings_nor_a_card_is_a_contract_and_no_foreign_or_future_row_ends_on
             "{more}"
         );
     }
+
     let books = books("12-25;-5;CB MONOPRIX\n12-26;-7;CB MONOPRIX");
     assert_eq!(
         (spent(&books), left_out(&books)),

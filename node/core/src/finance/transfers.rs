@@ -42,11 +42,13 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     if repayments.len() == 0 {
         return;
     }
+
     let mut cards = cards(all, ledgers);
     let mut first_days: BTreeMap<usize, Date> = BTreeMap::new();
     for one in all.iter().filter(|one| one.company.is_none()) {
         first_days.entry(one.ledger).or_insert(one.payment.day);
     }
+
     for at in repayments {
         let debit = &all[at];
         let arrival = arrivals.get(&at);
@@ -64,6 +66,7 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             card.take_period(day, amount, is_known)
                 || (is_known && !card.is_part && card.take_oldest(day, amount))
         });
+
         // What it pays for belongs to no month that the other statements show.
         let is_early = |card: &usize| {
             let mut others = first_days.iter().filter(|(ledger, _)| *ledger != card);
@@ -92,9 +95,11 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
             .or_default()
             .insert((one.payment.day, at));
     }
+
     let debits = all
         .iter()
         .positions(|one| !one.is_credit && one.company.is_none());
+
     // Known transfers are matched first, so that a purchase of the same amount can't take their
     // credit.
     let debits = debits.sorted_by_key(|at| all[*at].role == Role::Spent);
@@ -104,6 +109,7 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
         let Some(alike) = credits.get_mut(&debit.payment.amount) else {
             continue;
         };
+
         let [first, last] =
             [-ARRIVES_WITHIN, ARRIVES_WITHIN].map(|days| shifted(debit.payment.day, days));
         let near = alike
@@ -116,6 +122,7 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
         else {
             continue;
         };
+
         alike.remove(&found);
         let credit = found.1;
         let is_repayment = [at, credit]
@@ -139,11 +146,13 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     if debit.ledger == credit.ledger || !debit.has_currency_of(credit) {
         return false;
     }
+
     let out = &debit.label;
     let back = &credit.label;
     if out.is_wallet && back.is_wallet {
         return true;
     }
+
     if credit.role == Role::Repayment {
         // Many shops issue cards under their own names, and an amount with cents is seldom the same
         // by chance.
@@ -151,6 +160,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
             !debit.payment.amount.is_integer() || (is_plain(debit) && !is_other(&out.party));
         return debit.role != Role::Spent || (out.means != Means::Card && is_telling);
     }
+
     // The accounts of one household have different holders.
     let is_household = |label: &Label| label.is_relative || label.party == Party::Owner;
     let is_sent = out.means == Means::Transfer
@@ -170,6 +180,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     {
         return debit.role != Role::Spent || (out.means != Means::Card && is_plain(debit));
     }
+
     let is_from_elsewhere =
         back.is_refund || (back.is_income && !matches!(out.party, Party::Bank | Party::Owner));
     if is_from_elsewhere || (is_other(&back.party) && back.party != out.party) {
@@ -178,6 +189,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
             && !back.is_income
             && back.means != Means::Transfer;
     }
+
     let payee = |one: &Movement| one.payment.payee.as_ref().map(|payee| payee.key.clone());
     match out.party {
         _ if debit.role != Role::Spent => true,
@@ -245,6 +257,7 @@ fn cards(all: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
                 .or_default() += owed;
         }
     }
+
     let card = |((ledger, is_part, currency), open): ((usize, bool, &str), _)| {
         let [account, file] = &ledgers[ledger].names;
         // The digits in a file's name are mostly a date.
@@ -256,6 +269,7 @@ fn cards(all: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
         } else {
             card_marks(&format!("{words} {digits} {file}"))
         };
+
         Card {
             ledger,
             currency: currency.to_owned(),
@@ -291,6 +305,7 @@ impl Card {
                 .zip(after)
                 .is_none_or(|((before, _), (after, _))| days_between(*before, *after) > PERIOD_MIN)
         };
+
         let period = days.iter().enumerate().find_map(|(start, (first, _))| {
             let mut sum = Decimal::ZERO;
             let mut within = days[start..]
@@ -303,6 +318,7 @@ impl Card {
             Some(*first..=*last)
         });
         let Some(period) = period else { return false };
+
         self.open
             .range_mut(period)
             .for_each(|(_, owed)| *owed = Decimal::ZERO);
@@ -326,6 +342,7 @@ impl Card {
         {
             return false;
         }
+
         for (_, owed) in self.open.range_mut(window) {
             let taken = amount.min(*owed);
             amount -= taken;

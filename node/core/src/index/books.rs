@@ -48,6 +48,7 @@ impl LazyBooks {
         if let Some(books) = self.made() {
             return books;
         }
+
         let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
             snapshot
                 .get(kind)
@@ -64,6 +65,7 @@ impl LazyBooks {
         let answering: BTreeSet<&str> = sources.filter_map(finance::row::folder).collect();
         let answering = answering.into_iter().map(str::to_owned).collect();
         snapshot.clear();
+
         Arc::clone(
             &self
                 .made
@@ -88,6 +90,7 @@ impl LazyBooks {
         let Some(record) = record else {
             return Vec::new();
         };
+
         let is_correction = || {
             record
                 .own_fields()
@@ -98,6 +101,7 @@ impl LazyBooks {
                 .get()
                 .is_none_or(|made| made.answering.contains(as_str(who)))
         };
+
         let read = record.own_fields().filter(|field| match kind {
             "contact" => record.id() == b"me",
             "company" => is_correction(),

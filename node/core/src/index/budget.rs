@@ -123,6 +123,7 @@ fn charge_of(record: Record<'_>) -> Option<(Party, usize)> {
             .unwrap_or_default();
         return Some(((class, giver), bytes.sum())).filter(|(_, bytes)| *bytes > 0);
     }
+
     let [text, _] = [field(MAIL_FIELDS[0])?, field(MAIL_FIELDS[1])?];
     let sender = field("sender")
         .map(|sender| sender.text.to_vec())

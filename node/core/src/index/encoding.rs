@@ -87,6 +87,7 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     };
     let ids = flag(record.giver.is_some(), HAS_GIVER) | flag(customer.is_some(), HAS_CUSTOMER);
     into.push(flag(record.is_linked, IS_LINKED) | ids);
+
     into.extend(
         record
             .giver
@@ -100,6 +101,7 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let mut written = String::new();
     let is_given = record.id.starts_with(ID_PREFIX);
     let mut has_start = false;
+
     for field in record
         .fields
         .iter()
@@ -113,6 +115,7 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
                 &written
             }
         };
+
         let is_charged = field.waits
             || if is_given {
                 text.len() > LABEL_MAX_BYTES
@@ -122,11 +125,13 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
         if is_charged && !has_room {
             continue;
         }
+
         let is_start = field.name == "from" && field.value.kind_of() == Type::Instant;
         has_start |= is_start;
         if is_start || field.name == "date" && !has_start {
             into[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
         }
+
         if let Some(better) = NAMES[..best_name]
             .iter()
             .position(|name| *name == field.name)
@@ -134,6 +139,7 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
             best_name = better;
             note_length(into, start, NAME_AT);
         }
+
         let is_new_origin =
             origin.replace((field.at, field.source)) != Some((field.at, field.source));
         put_field(field, text, is_new_origin, into);
@@ -156,6 +162,7 @@ fn put_field(field: &ScannedField<'_>, written: &str, has_origin: bool, into: &m
             | flag(has_origin, HAS_ORIGIN)
             | flag(searched.is_some(), HAS_SEARCHED),
     );
+
     match COMMON
         .iter()
         .zip(FIRST_COMMON..)
@@ -164,10 +171,12 @@ fn put_field(field: &ScannedField<'_>, written: &str, has_origin: bool, into: &m
         Some((_, code)) => into.push(code),
         None => put_text(field.name, into),
     }
+
     if has_origin {
         into.extend(field.at.as_millis().to_le_bytes());
         put_text(field.source, into);
     }
+
     put_text(&text, into);
     if let Some(searched) = searched {
         put_text(&searched, into);
@@ -374,10 +383,12 @@ impl<'a> Iterator for Fields<'a> {
                 .as_bytes(),
             None => take_text(&mut self.rest)?,
         };
+
         if flags & HAS_ORIGIN != 0 {
             self.at = u64::from_le_bytes(*self.rest.split_off(..8)?.first_chunk()?);
             self.source = take_text(&mut self.rest)?;
         }
+
         let text = take_text(&mut self.rest)?;
         let searched = if flags & HAS_SEARCHED == 0 {
             &text[..text.len().min(TEXT_MAX_BYTES)]

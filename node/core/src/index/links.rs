@@ -56,6 +56,7 @@ impl Index {
                 words.iter().all(has)
             }))
         };
+
         let found = match lookup {
             Lookup::Words(text) => each_word(text, Fit::Whole),
             Lookup::Beginnings(text) => each_word(text, Fit::Beginning),

@@ -61,12 +61,14 @@ impl Index {
             .collect();
         let wants_all = names.iter().any(|name| name.starts_with("sqlite_"));
         let mut kinds: BTreeSet<&String> = self.tables.keys().collect();
+
         let has_own = |kind: &str| {
             self.of_kind(kind)
                 .flat_map(Record::own_fields)
                 .next()
                 .is_some()
         };
+
         // A kind that has only unaccepted records becomes an empty table, and only if the query
         // names it.
         kinds.retain(|kind| names.contains(kind) || (wants_all && has_own(kind)));
@@ -79,11 +81,13 @@ impl Index {
         for kind in kinds {
             self.copy(kind, &names, &tables)?;
         }
+
         tables.execute_batch("COMMIT")?;
         // Only SQLite's own `sum` can be a window function.
         if !names.iter().any(|name| name == "over") {
             tables.create_aggregate_function("sum", 1, FunctionFlags::SQLITE_UTF8, ExactSum)?;
         }
+
         Ok(Query {
             tables,
             sql: with_kinds_quoted(&tokens),
@@ -98,6 +102,7 @@ impl Index {
             *is_text &= field.waits || field.of == Type::Text;
             *has_own |= !field.waits;
         }
+
         let mut is_text: BTreeMap<String, bool> = BTreeMap::new();
         for (field, (text, has_own)) in fields {
             let field = as_str(field).to_owned();
@@ -105,6 +110,7 @@ impl Index {
                 is_text.insert(field, text);
             }
         }
+
         // A query may name a field of the schema that no record has yet.
         let known = schema(kind)
             .into_iter()
@@ -113,10 +119,12 @@ impl Index {
         for field in known.filter(|field| named.contains(field)) {
             is_text.entry(field).or_default();
         }
+
         let named_first = is_text
             .keys()
             .sorted_by_key(|column| !named.contains(column));
         let columns: Vec<&String> = named_first.take(COLUMNS_MAX).sorted().collect();
+
         // Names of kinds and fields hold no quotation marks.
         let declare = |column: &&String| {
             format!(
@@ -131,6 +139,7 @@ impl Index {
             ", ?".repeat(columns.len())
         ))?;
         let mut outcome = Ok(());
+
         self.each(kind, &mut |row| {
             let mut values = vec![Value::Null; columns.len() + 1];
             values[0] = Value::Text(row.id.clone());
@@ -180,6 +189,7 @@ impl Query {
         let began = Instant::now();
         let most = resident_bytes() + MEMORY_MAX_BYTES;
         let mut next_look = Duration::ZERO;
+
         let is_too_much = move || {
             let spent = began.elapsed();
             let looks = spent >= next_look;
@@ -188,12 +198,14 @@ impl Query {
             }
             spent >= within || (looks && (must_end() || resident_bytes() > most))
         };
+
         self.tables
             .progress_handler(STEPS_PER_LOOK, Some(is_too_much))?;
         let mut statement = self.tables.prepare(&self.sql)?;
         if statement.column_count() == 0 {
             return Err(rusqlite::Error::InvalidQuery);
         }
+
         let mut columns: Vec<String> = Vec::new();
         for (name, place) in statement.column_names().zip(1..) {
             let is_taken = columns.iter().any(|known| known == name);
@@ -203,6 +215,7 @@ impl Query {
                 name.to_owned()
             });
         }
+
         let mut rows = statement.query([])?;
         let mut items = Vec::new();
         let mut seen = 0;
@@ -215,6 +228,7 @@ impl Query {
             if items.len() == limit || bytes > ANSWER_MAX_BYTES {
                 return Ok((items, true));
             }
+
             let mut item = Map::new();
             for (place, column) in columns.iter().enumerate() {
                 let value = shown(row.get_ref(place)?);
@@ -242,6 +256,7 @@ fn tokens(mut sql: &str) -> Vec<&str> {
         ("/*", "*/"),
     ];
     let mut tokens = Vec::new();
+
     while let Some(first) = sql.chars().next() {
         let end = match PAIRS.iter().find(|(open, _)| sql.starts_with(open)) {
             Some((open, close)) => sql[open.len()..]
@@ -350,6 +365,7 @@ impl Aggregate<Sum, Value> for ExactSum {
         else {
             return Ok(Value::Null);
         };
+
         let text = total.normalize().to_string();
         match text.parse() {
             Ok(integer) if !has_decimals => Ok(Value::Integer(integer)),

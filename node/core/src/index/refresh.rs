@@ -37,6 +37,7 @@ impl Index {
         let Some((changes, mut index)) = changes.take_records().zip(index) else {
             return Self::filled(system, owner).await;
         };
+
         let mut stale = Vec::new();
         for change in changes {
             match change {
@@ -47,6 +48,7 @@ impl Index {
                 }
             }
         }
+
         while !stale.is_empty() {
             (ReadAgain { index, stale }, _) = typed(
                 system
@@ -58,6 +60,7 @@ impl Index {
             drop(index);
             return Self::filled(system, owner).await;
         }
+
         // Freeing the books takes too long for the engine's thread, so a step only marks them.
         index.books.take_if(|_| index.are_books_stale);
         Ok(index)

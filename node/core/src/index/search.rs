@@ -68,6 +68,7 @@ impl Index {
         let Some(words) = Words::of(text, usize::MAX) else {
             return Vec::new();
         };
+
         let mut best = BTreeMap::new();
         let mut met = 0;
         // The rank that a hit must beat, once there are enough.
@@ -89,9 +90,11 @@ impl Index {
                         met,
                     }
                 };
+
                 if bar.is_some_and(|bar| rank_of(0, met) > bar) {
                     return;
                 }
+
                 for field in record.fields() {
                     let at_best = rank_of(field.searched.len(), met);
                     let fit = bar
@@ -102,6 +105,7 @@ impl Index {
                     let Some(rank) = rank.filter(|rank| bar.is_none_or(|bar| *rank < bar)) else {
                         continue;
                     };
+
                     met += 1;
                     best.insert(rank, (its_kind, record, field));
                     if best.len() > limit {
@@ -110,6 +114,7 @@ impl Index {
                 }
             });
         }
+
         best.into_values()
             .map(|(kind, record, field)| SearchHit::new(kind, record, &field))
             .collect()

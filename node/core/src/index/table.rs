@@ -105,6 +105,7 @@ impl Pages {
                 .cmp(&other.0)
                 .then_with(|| one.1.id().cmp(other.1.id()))
         });
+
         // One row is filled again and again, so that no cell costs an allocation.
         let mut row = Row::default();
         let mut spare = Vec::new();
@@ -112,17 +113,20 @@ impl Pages {
             text.clear();
             text.push_str(as_str(bytes));
         };
+
         // The list shrinks from its end while the visitor's own grows.
         while let Some((_, record)) = records.pop() {
             if records.len().is_multiple_of(SHRINK_EVERY) {
                 records.shrink_to_fit();
             }
+
             spare.extend(row.cells.drain(..).rev());
             fill(&mut row.id, record.id());
             for field in record.own_fields() {
                 if row.cells.is_empty() {
                     fill(&mut row.source, field.source);
                 }
+
                 let mut cell: Cell = spare.pop().unwrap_or_default();
                 fill(&mut cell.field, field.name);
                 fill(&mut cell.text, field.text);
@@ -132,6 +136,7 @@ impl Pages {
                     ..cell
                 });
             }
+
             if !row.cells.is_empty() {
                 visit(&row);
             }
@@ -185,6 +190,7 @@ impl Table {
                 self.shrink(former);
             }
         }
+
         *self
             .places
             .entry((self.hash(record.id()), self.open as u32))
@@ -200,6 +206,7 @@ impl Table {
         let Some((number, start, record)) = self.find(id) else {
             return;
         };
+
         let length = record.bytes().len();
         let giver = record.giver();
         let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;

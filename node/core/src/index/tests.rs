@@ -28,6 +28,7 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
         ),
         ("contact/2", &[("city", "Paris")]),
     ]);
+
     for typed in ["chlo", "CHLOE", "bes chloe\u{301}", "\"chloé*"] {
         assert_eq!(paths(&index, typed), ["contact/1/name"], "{typed}");
     }
@@ -35,6 +36,7 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
         [paths(&index, "ete"), paths(&index, "αθήνας")],
         [["contact/1/note"]; 2]
     );
+
     for typed in ["hloe", "chloe lyon", "city", "typed", "", "*"] {
         assert!(paths(&index, typed).is_empty(), "{typed}");
     }
@@ -43,11 +45,13 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
         Some("Chloé Besson")
     );
     assert!(index.search("lyon", Some("note"), 1).is_empty());
+
     index.put(&record("contact/1", &[("city", "Lille")]));
     assert_eq!(
         (paths(&index, "lyon").len(), paths(&index, "lille").len()),
         (0, 1)
     );
+
     let revision = index.revision("contact");
     index.put(&record("contact/1", &[]));
     assert_ne!(index.revision("contact"), revision);
@@ -96,6 +100,7 @@ fn whole_words_come_first_then_short_texts_and_dated_records_newest_first() {
         ),
         ("company/it", &[("name", "Grandval SA")]),
     ]);
+
     let best = [
         "company/it",
         "transaction/new",
@@ -132,6 +137,7 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
             model.insert(number, text);
         }
     }
+
     let newest_first = Vec::from_iter(model.keys().rev().map(|number| format!("note/{number}")));
     let listed = (0..11)
         .flat_map(|page| index.records("note", page * 100, 100))
@@ -141,6 +147,7 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
         paths(&index, "word")[9],
         format!("{}/text", newest_first[9])
     );
+
     let mut visited = Vec::new();
     index.each("note", &mut |row| {
         visited.push((row.id.clone(), row.text("text").to_owned()))
@@ -174,12 +181,14 @@ fn each_type_comes_back_as_it_went_in_and_files_are_left_out() {
         ),
     ];
     let mut all = record("note/1", &[]);
+
     for (name, value) in values {
         all.fields.push(ScannedField {
             source: name,
             ..field(name, value)
         });
     }
+
     let mut index = Index::new("");
     index.put(&all);
     let typed = |of: &str, value: Json| json!({ "type": of, "value": value });
@@ -217,6 +226,7 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
         ),
         ("contact/me", &[("name", "Shop")]),
     ]);
+
     index.put(&Scanned {
         is_linked: true,
         ..record(
@@ -276,6 +286,7 @@ fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
         ..record("contact/y", &[("name", "Her son")])
     });
     let words = |text: &str| Vec::from_iter(text.split_whitespace().map(str::to_owned));
+
     let found = |text| {
         Vec::from_iter(
             index
@@ -378,6 +389,7 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
             &[("text", &long)],
         )));
     }
+
     for (removed, is_worth_it) in [(10, false), (paths.len() / 2 + 10, true)] {
         paths[..removed]
             .iter()
@@ -396,6 +408,7 @@ fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
             &[("a", "lamp"), ("b", &long)],
         )));
     }
+
     index.put(&record("note/own", &[("a", "chair")]));
     let mut visited = Vec::new();
     index.each("note", &mut |row| visited.push(row.id.clone()));
@@ -425,6 +438,7 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
         index.is_over_budget() && index.bytes() < 2 * budget::Class::Mail.max_bytes()[0] as u64
     );
     assert_eq!(index.text(&junk(499), "title").as_deref(), Some("offer"));
+
     index.put(&record(
         "document/bill",
         &[

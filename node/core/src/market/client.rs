@@ -336,6 +336,7 @@ impl Client {
         if !is_cursor(after) {
             return Err(MarketError::NotAMarket);
         }
+
         self.call(
             Method::GET,
             format!("boards/{board}?after={after}"),
@@ -357,6 +358,7 @@ impl Client {
         if !self.0.lease.held().await || self.0.posts.is_closed() {
             return Err(MarketError::Unreachable);
         }
+
         let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
         let content = if path == "read" {
             "application/json"
@@ -366,12 +368,14 @@ impl Client {
         let mut request = Request::builder()
             .method(&method)
             .uri(format!("{}/v1/{path}", self.url()));
+
         if let Some(secret) = secret {
             request = request.header(
                 "authorization",
                 format!("Bearer {}", HEXLOWER.encode(secret.expose())),
             );
         }
+
         let within = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
         let request = match method {
             Method::GET | Method::DELETE => request.body(None),
@@ -380,6 +384,7 @@ impl Client {
         let Ok(request) = request else {
             return self.noted(Err(MarketError::NotAllowed));
         };
+
         let call = HttpCall {
             request,
             within,

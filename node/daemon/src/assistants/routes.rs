@@ -43,6 +43,7 @@ async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
+
     let home = api.home();
     let seen = api.kept::<Seen>();
     let command = std::env::current_exe()
@@ -69,6 +70,7 @@ async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
             home.display().to_string(),
         ],
     };
+
     Ok(api
         .output(agent::List)
         .await?
@@ -146,6 +148,7 @@ async fn agent_add(
     if node.vault_file.read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
     }
+
     check_passphrase_is_typed(&api)?;
     let runs_at = plain(&request.runs_at).trim().to_owned();
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
@@ -154,10 +157,12 @@ async fn agent_add(
         }
         .into());
     }
+
     confirm_socket_path(&socket_path(&node.home, AgentId::of(&name)))?;
     if proved.is_none() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
+
     let company =
         Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
     api.run(command::AddAgent {

@@ -58,12 +58,14 @@ pub fn update(api: &Api) -> Result<(), Failure> {
             !agents.contains(id) || !socket_path(home, *id).exists()
         })
         .for_each(|(_, task)| task.abort());
+
     for folder in
         folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short())))
     {
         let _ = fs::remove_file(folder.join(SOCKET));
         let _ = fs::remove_dir(folder);
     }
+
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.short());
         create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;

@@ -49,6 +49,7 @@ pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Val
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
+
     let books = books::books(api).await?;
     let locale = preferences::of(api).locale();
     Ok(wanted
@@ -83,6 +84,7 @@ fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
     if items.is_empty() {
         return visible(&format!("{lead} {}", locale.text("agent-summary-none")));
     }
+
     let mut line = visible(&lead);
     for (place, item) in items.iter().map(|item| visible(item)).enumerate() {
         line.push_str(if place == 0 { " " } else { "; " });
@@ -117,6 +119,7 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
         if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
             name.replace_range(end.., "…");
         }
+
         let amount = locale.money(contract.price, &contract.currency);
         locale.text(msg!(
             id,
@@ -151,6 +154,7 @@ fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
         let has_payments = !spent.is_empty() || !earned.is_empty();
         let [spent, earned] =
             [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
+
         has_payments.then(|| {
             locale.text(msg!(
                 "agent-summary-sums",

@@ -166,6 +166,7 @@ impl Caller {
         {
             return Err(BAD_ARGUMENTS);
         }
+
         let paths = paths(&ask.fields)?;
         let lending = Lending {
             peer: PERSON.to_owned(),
@@ -177,18 +178,21 @@ impl Caller {
             terms: None,
         };
         let (asks, _) = self.run(Borrowed).await?;
+
         if asks
             .get(ASKS_PER_HOUR - 1)
             .is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600))
         {
             return Err(TOO_MANY);
         }
+
         let summaries = summary::texts(&self.api, &paths).await?;
         let turn = self.api.kept::<summary::SweepLock>();
         let _turn = turn.0.lock().await;
         if !summaries.is_empty() {
             self.api.run(Renew(summaries)).await?;
         }
+
         let command = command::Ask {
             lending,
             optional: Vec::new(),
@@ -226,6 +230,7 @@ impl Caller {
         let mut paths = paths(&read.fields)?;
         let (asks, loans) = self.run(Borrowed).await?;
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
+
         // Fields that are not lent go first, so the engine refuses them before any other field
         // counts as read.
         paths.sort_by_cached_key(|path| loan(path).is_some());
@@ -252,6 +257,7 @@ impl Caller {
                 why,
             };
             let fields = self.run(get).await?;
+
             // The source is not passed on, because it names a file or a company, which was not
             // lent.
             let source = if is_computed {
@@ -264,6 +270,7 @@ impl Caller {
                     .find(is_of_all)
                     .unwrap_or("imported")
             };
+
             values.extend(fields.into_iter().map(|field| {
                 let value = handed(&allod_formats::json::to_json(&field.value));
                 ReadValue {
@@ -295,6 +302,7 @@ impl Caller {
                 ));
             }
         }
+
         let mut fields = BTreeSet::new();
         for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
             fields.extend(
@@ -308,6 +316,7 @@ impl Caller {
                 None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
             }
         }
+
         summary::sweep(self.api.clone()).await;
         Ok(ToolAnswer::GivenBack { given_back: fields })
     }
@@ -337,6 +346,7 @@ pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
     if preferences::of(api).uses_keyring() {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
+
     let service = Autostart::of(&node.home, &node.settings.node).and_then(|entry| entry.text());
     if node.gate.from_file.load(Ordering::Relaxed)
         || service.is_some_and(|text| text.contains("--passphrase-file"))

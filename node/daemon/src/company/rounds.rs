@@ -58,6 +58,7 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
         known,
     };
     let mut has_marks = true;
+
     loop {
         let turn = *asked.borrow_and_update();
         let is_asked = turn > company.progress.borrow().answered.0;
@@ -88,6 +89,7 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
                 sleep(RETRY).await;
             }
         }
+
         tokio::select! {
             _ = asked.changed() => {}
             _ = changed.changed() => has_marks = true,
@@ -123,6 +125,7 @@ impl Rounds<'_> {
             if look.version != self.version {
                 self.adopt(look.version < self.version).await?;
             }
+
             let is_founded = self.known.contains_key(FOUNDED);
             let waits = !is_founded && self.shard.number() != 0;
             self.company
@@ -131,6 +134,7 @@ impl Rounds<'_> {
             if waits {
                 return Ok(None);
             }
+
             self.shard.caught_up(look);
             if has_marks {
                 let (items, is_all) = self.node.engine.output(Unpublished).await?;
@@ -173,6 +177,7 @@ impl Rounds<'_> {
                 "the company's shared rows are older than this shard's, and are published again"
             );
         }
+
         let mut skipped = 0;
         for step in shared::in_steps(items) {
             let adopted = self.node.engine.output(step).await?;
@@ -184,12 +189,14 @@ impl Rounds<'_> {
                 }
             });
         }
+
         if skipped > 0 {
             tracing::warn!(
                 skipped,
                 "shared rows need a newer program, or clash with a record of this shard"
             );
         }
+
         self.version = known.values().sum();
         self.known = known;
         Ok(())
@@ -210,6 +217,7 @@ impl Rounds<'_> {
         .await?;
         let mut written = Vec::new();
         let mut versions = Vec::new();
+
         for (item, is_written) in items.into_iter().zip(&are_written) {
             let version = item.version + i64::from(*is_written);
             versions.push((item.name.clone(), version));
@@ -217,6 +225,7 @@ impl Rounds<'_> {
                 written.push(Item { version, ..item });
             }
         }
+
         self.node.engine.run(Published(written)).await?;
         self.known.extend(versions);
         self.version = self.known.values().sum();
@@ -249,6 +258,7 @@ fn read(
             known.insert(name.clone(), version);
             rows.insert(name, (version, value));
         }
+
         if is_last {
             rows.remove(FOUNDED);
             return Ok((

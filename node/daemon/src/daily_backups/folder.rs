@@ -49,6 +49,7 @@ impl Folder {
             from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
         };
         let mut all = Vec::new();
+
         for entry in fs::read_dir(&self.path)? {
             let entry = entry?;
             all.extend(
@@ -62,6 +63,7 @@ impl Folder {
                     }),
             );
         }
+
         all.sort_by_key(|saved| std::cmp::Reverse(saved.at));
         Ok(all)
     }
@@ -79,10 +81,12 @@ impl Folder {
         if !Space::fits(&self.path, made.size_bytes, home) {
             return Err(io::ErrorKind::StorageFull.into());
         }
+
         let mut file = tempfile::Builder::new()
             .prefix(part.file_name().unwrap_or_default())
             .rand_bytes(0)
             .tempfile_in(&self.path)?;
+
         // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted
         // all the same.
         let _ = allod_platform::file::make_private(file.as_file(), &part);

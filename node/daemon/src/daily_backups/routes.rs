@@ -42,6 +42,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         market,
         ..BackupsJson::default()
     };
+
     let Some(folder) = schedule.folder(&api).cloned() else {
         let before = if schedule.last_saved.is_some() {
             schedule.chosen
@@ -53,6 +54,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
             ..shown
         });
     };
+
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
     shown.problem = locked(&api.kept::<Work>().failure).clone();
     let home = api.home().to_owned();
@@ -66,6 +68,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
             Ok(all) => shown.files = all.into_iter().map(file).collect(),
             Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
         }
+
         shown.folder = Some(folder.path.display().to_string());
         shown.keep = Some(folder.keep_days);
         shown.same_disk = disk::is_same(&folder.path, &home);
@@ -80,6 +83,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
     if api.node().shard.is_some() {
         return None;
     }
+
     let last = api.row::<Schedule>().await.ok()?.last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
@@ -89,6 +93,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
                 .text("why", why),
         );
     }
+
     if let Some(kept) = shown.market.filter(MarketBackupJson::is_kept_up) {
         let id = if kept.state == MarketBackupState::Current {
             "doctor-backup-market"
@@ -97,6 +102,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
         };
         return Some(Check::ok("backup", id).text("market", kept.market.unwrap_or_default()));
     }
+
     let settings = api
         .home()
         .join(allod_home::config::FILE)
@@ -108,6 +114,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
         Some(at) if api.now().since(at) > DAY * BACKUP_RECENT_DAYS => (false, "doctor-backup-old"),
         Some(_) => (true, "doctor-backup-recent"),
     };
+
     Some(Check {
         name: "backup",
         ok,
@@ -124,6 +131,7 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     if request.folder.trim().is_empty() {
         return Err(bad_parameter("folder", "is empty"));
     }
+
     // Naming a wrong folder is the caller's mistake, unlike a folder that fails when it is written
     // to.
     let refused = |why: &str| Failure {
@@ -141,11 +149,13 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside"));
     }
+
     let choose = |own: Api| async move {
         let api = &own;
         let work = own.kept::<Work>();
         let _turn = work.turn.lock().await;
         let former = api.row::<Schedule>().await?;
+
         // The mark stays, so that a folder that is chosen again is pruned of its older backups.
         let mark = former.chosen_here(api).map(|folder| folder.mark);
         let folder = Folder {

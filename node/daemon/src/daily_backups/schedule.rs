@@ -124,6 +124,7 @@ pub async fn keep_saving(api: Api) {
             if let Some(folder) = folder {
                 let _ = visit(&api, folder).await;
             }
+
             drop(turn);
             tokio::select! {
                 () = work.woken.notified() => {}
@@ -154,6 +155,7 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
         })
         .await?;
     }
+
     let at = api.now();
     in_folder(api, folder, move |folder| folder.prune(at)).await
 }

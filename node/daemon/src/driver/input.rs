@@ -85,6 +85,7 @@ impl Running {
             }
             self.deferred = Some(Box::new(input));
         }
+
         let order = self
             .runtime
             .block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
@@ -110,6 +111,7 @@ impl Running {
             if self.counted == Counted::SoFar || !self.snapshots.is_empty() {
                 return Input::Idle;
             }
+
             let look_in = if self.driver.room.is_short() {
                 ROOM_LOOKED_AT
             } else {
@@ -122,6 +124,7 @@ impl Running {
                 runtime,
                 ..
             } = self;
+
             let input = runtime.block_on(async {
                 tokio::select! {
                     order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
@@ -130,6 +133,7 @@ impl Running {
                     () = tokio::time::sleep(sleep) => None,
                 }
             });
+
             if let Some(input) = input {
                 self.stir();
                 return input;

@@ -60,10 +60,12 @@ impl Running {
                 let _ = told.send(Err(Refusal::Busy {}.into()));
                 continue;
             }
+
             let mut is_whole = making.copy_piece(&*self.driver.store);
             while matches!(is_whole, Ok(false)) && self.driver.clock.now().running < until {
                 is_whole = making.copy_piece(&*self.driver.store);
             }
+
             let made = match is_whole {
                 Ok(false) => {
                     self.snapshots.push(Snapshot { making, told });
@@ -73,6 +75,7 @@ impl Running {
                 Err(WriteError::File(error)) => Err(error),
                 Err(WriteError::Store(fault)) => return tell(told, Err(ThreadExit::Store(fault))),
             };
+
             let _ = told
                 .send(made.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)));
         }
@@ -93,6 +96,7 @@ impl Running {
                 self.step_alone(Event::Tick)?;
             }
         }
+
         let counts = match answer
             .try_recv()
             .map(|answer| answer.map(downcast::<StatusView>))
@@ -106,9 +110,11 @@ impl Running {
                 .into()));
             }
         };
+
         let Some(machine) = &mut self.machine else {
             return Ok(Err(Refusal::Locked {}.into()));
         };
+
         let at = self.driver.clock.now().wall;
         let records = counts.records;
         let peers = counts.peers_paired;

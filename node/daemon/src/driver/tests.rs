@@ -146,6 +146,7 @@ impl Rig {
         let vault_file = Arc::new(VaultFile::of(outside.path()));
         let free_bytes = Arc::new(AtomicU64::new(1 << 39));
         let free = Arc::clone(&free_bytes);
+
         let look = move || {
             Some(Space {
                 free_bytes: free.load(Ordering::SeqCst),
@@ -173,6 +174,7 @@ impl Rig {
             reserve: Reserve::of(outside.path()),
         };
         let (engine, end, _) = driver.start(Handle::current());
+
         Self {
             store,
             script: Arc::default(),
@@ -254,6 +256,7 @@ async fn many_commands_that_wait_share_one_commit() {
     while let Some(answer) = asked.pop_front() {
         assert!(answer.await.unwrap().is_ok());
     }
+
     // The first command may have been committed alone, before the second arrived.
     assert!(rig.store.commits.load(Ordering::SeqCst) <= 2);
     assert!(rig.store.get(&row_key(100)).unwrap().is_some());
@@ -269,6 +272,7 @@ async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_
         changes.take_records(),
         Some([RecordChange::Record("contact/me".parse().unwrap())].into())
     );
+
     rig.engine.run(set()).await.unwrap();
     rig.engine.lock().await.unwrap();
     assert_eq!(changes.take_records(), None);
@@ -292,10 +296,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
             .try_send(NetworkEvent::LinkDown { link: Link(link) })
             .unwrap();
     }
+
     drop(held);
     for _ in 0..2 {
         rig.engine.run(command::Status {}).await.unwrap();
     }
+
     let seen = rig.script.seen();
     let of_callers = seen[..20].iter().filter(|seen| *seen == "Status").count();
     assert!((8..=12).contains(&of_callers), "{seen:?}");
@@ -323,6 +329,7 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     for answer in asked {
         answer.await.unwrap().unwrap();
     }
+
     let sizes = rig.store.sizes.lock().unwrap().clone();
     assert!(
         sizes.iter().all(|size| *size <= BATCH_MAX_BYTES),
@@ -390,6 +397,7 @@ async fn work_that_is_due_goes_on_however_much_comes_in() {
             .try_send(NetworkEvent::LinkDown { link: Link(link) })
             .unwrap();
     }
+
     *rig.script.wake_at.lock().unwrap() = Some(Clock::start().now().wall);
     drop(held);
     let taken_in = async {
@@ -400,6 +408,7 @@ async fn work_that_is_due_goes_on_however_much_comes_in() {
     tokio::time::timeout(HUNG, taken_in)
         .await
         .expect("all of it is taken in");
+
     let before = rig
         .script
         .seen()
@@ -430,6 +439,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         },
         Effect::Subscribe { topics: vec![6] },
     ];
+
     let open: Opener = Box::new(move |view, now, rng| {
         let (machine, mut first) = opener(&script)(view, now, rng)?;
         first.effects = wanted;
@@ -546,6 +556,7 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
                 told: first,
             })
             .unwrap();
+
         rig.engine
             .orders
             .try_send(Order::Store {
@@ -596,12 +607,14 @@ async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_a
     let rig = Rig::counting(std::iter::repeat_n(Ok(Counted::SoFar), endless));
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     assert!(rig.engine.run(set()).await.is_ok());
+
     let left = || rig.store.pieces.lock().unwrap().len();
     assert!(
         (1..endless).contains(&left()),
         "{} pieces are left when the first command is answered",
         left()
     );
+
     rig.store.pieces.lock().unwrap().truncate(1_000);
     let counted = async {
         while left() > 0 {
@@ -663,6 +676,7 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
     let rig = Rig::open().await;
     let soon = Clock::start().now().wall.after(Duration::from_millis(30));
     *rig.script.wake_at.lock().unwrap() = Some(soon);
+
     // Any input makes the thread read the clock again.
     rig.engine.run(command::Status {}).await.unwrap();
     let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
@@ -698,6 +712,7 @@ async fn callers_that_hung_up_make_room_for_others() {
             .await
             .unwrap();
     }
+
     // This order waits for space in the queue, where a command would be refused as busy.
     rig.engine.store().await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
@@ -714,6 +729,7 @@ async fn callers_that_hung_up_make_room_for_others() {
             .unwrap();
         kept.push(answer);
     }
+
     rig.engine.store().await.unwrap();
     assert_eq!(
         rig.engine.run(command::Status {}).await.unwrap_err().id,
@@ -740,6 +756,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
         );
         kept.push(answer);
     }
+
     drop(held);
     assert!(refused > 0);
     rig.engine.stop().await;
@@ -763,6 +780,7 @@ async fn a_link_that_ended_is_forgotten() {
             .await
             .unwrap();
     }
+
     rig.events.send(request(9, 1, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "answer 1 with 1 bytes");
     rig.engine.lock().await.unwrap();

@@ -111,6 +111,7 @@ impl<E> Turns<E> {
         if queue.events.is_empty() {
             self.queues.remove(&lane);
         }
+
         self.virtual_now = start;
         self.waiting -= 1;
         self.waiting_bytes -= arrival.size_bytes;
@@ -138,11 +139,13 @@ impl<E> Turns<E> {
             self.virtual_now += time;
             return;
         }
+
         self.served_until
             .retain(|_, until| *until > self.virtual_now);
         for party in self.parties(arrival).into_iter().flatten() {
             self.served_until.insert(party, self.virtual_now + time);
         }
+
         self.arrivals += 1;
         self.queues
             .entry(arrival.lane)
@@ -255,6 +258,7 @@ mod tests {
             });
             turns.push(arrival(event), event);
         }
+
         let next = || {
             let event = turns.pop()?;
             turns.took(

@@ -72,6 +72,7 @@ async fn check(
         );
         return Ok(response);
     }
+
     if let Some(header) = request.headers_mut().remove(PASSPHRASE_HEADER) {
         let typed = BASE64
             .decode(header.as_bytes())
@@ -83,9 +84,11 @@ async fn check(
         request.extensions_mut().insert(Proved);
         return Ok(next.run(request).await);
     }
+
     if request.extensions().get::<Inside>().is_some() {
         return Ok(next.run(request).await);
     }
+
     // A request or a stream that began before the first assistant was added ends at that moment.
     let response = tokio::select! {
         biased;
@@ -95,6 +98,7 @@ async fn check(
     if response.body().size_hint().exact().is_some() {
         return Ok(response);
     }
+
     let closed = async move { node.gate.closed().await };
     Ok(response.map(|body| Body::from_stream(body.into_data_stream().take_until(closed))))
 }

@@ -127,6 +127,7 @@ pub async fn serve(
             }
             _ = stopping.wait_for(|stopping| *stopping) => break,
         };
+
         let stream = match accepted {
             Ok(stream) => stream,
             Err(error) => {
@@ -137,6 +138,7 @@ pub async fn serve(
                 continue;
             }
         };
+
         if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
             if let Some(times) = foreign.count() {
                 tracing::warn!(times, "a caller of another user was cut off");
@@ -148,6 +150,7 @@ pub async fn serve(
             connections.spawn(converse(stream, pace, stopping.clone(), answer));
         }
     }
+
     drop(socket);
     let _ = tokio::time::timeout(GOODBYE, async {
         while connections.join_next().await.is_some() {}
@@ -244,6 +247,7 @@ mod tests {
             fs::metadata(socket.path()).unwrap().permissions().mode() & 0o777,
             0o600
         );
+
         let room = local_socket::PATH_MAX_BYTES - outside.path().as_os_str().len() - 1;
         assert!(Socket::bind(&outside.path().join("s".repeat(room))).is_ok());
         let failure = Socket::bind(&outside.path().join("s".repeat(room + 1))).unwrap_err();

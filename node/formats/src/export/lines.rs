@@ -85,6 +85,7 @@ pub(super) fn card(record: &Json) -> String {
     );
     card.line("N", &parts.join(";"));
     let mut groups = 0;
+
     for (property, labelled, parts) in CARD {
         for number in card.numbers(parts) {
             let values: Vec<String> = parts
@@ -100,6 +101,7 @@ pub(super) fn card(record: &Json) -> String {
             } else {
                 format!("{property};TYPE={}", types.join(","))
             };
+
             if !words.is_empty() {
                 groups += 1;
                 head = format!("item{groups}.{head}");
@@ -111,6 +113,7 @@ pub(super) fn card(record: &Json) -> String {
             card.line(&head, &values.join(";"));
         }
     }
+
     if record["fields"]["photo"]["type"] == "bytes" {
         let photo = card.take("photo");
         let media_type = card.take("photo.media_type");
@@ -142,6 +145,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
             .strftime("%Y%m%dT%H%M%SZ")
             .to_string(),
     );
+
     // A series keeps its local hour across daylight saving changes only if it names its zone.
     let name = event
         .take("from.zone")
@@ -162,6 +166,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
     };
     let start = Some(time("from", "date")).filter(|start| !start.is_empty())?;
     let mut times = vec![("DTSTART", start), ("DTEND", time("to", "ends_before"))];
+
     for (property, field) in [
         ("RECURRENCE-ID", "recurrence_id"),
         ("EXDATE", "exdate"),
@@ -174,6 +179,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
                 .map(|time| (property, time)),
         );
     }
+
     for (property, time) in times.iter().filter(|(_, time)| !time.is_empty()) {
         let parameter = match &zone {
             _ if !time.contains('T') => ";VALUE=DATE",
@@ -182,6 +188,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
         };
         event.line(&format!("{property}{parameter}"), time);
     }
+
     for (property, field) in [
         ("SUMMARY", "title"),
         ("LOCATION", "place"),
@@ -192,6 +199,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
             .iter()
             .for_each(|text| event.line(property, &escape(text)));
     }
+
     let unescaped = "repeats duration status class transp sequence created last_modified url categories organizer attendee";
     for field in unescaped.split(' ') {
         let property = if field == "repeats" {
@@ -204,6 +212,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
             .iter()
             .for_each(|text| event.line(&property, text));
     }
+
     let reminders = event.take_all("reminder");
     event.rest();
     for trigger in reminders {

@@ -60,6 +60,7 @@ impl Table {
                 .into_iter()
                 .chain(columns.iter().map(|(name, _)| *name)),
         )?;
+
         for (id, row) in &self.rows {
             let cells = columns
                 .iter()
@@ -93,6 +94,7 @@ pub fn no_formula(cell: &str) -> String {
             }
             _ => false,
         };
+
         if may_run {
             safe.push('\'');
         }

@@ -154,6 +154,7 @@ impl<R: Read + Seek> Iterator for Archive<R> {
             let Ok(mut file) = self.zip.by_index(self.next - 1) else {
                 return Some(Member::left_out(name, LooksLike::Damaged));
             };
+
             let claimed = file.size();
             return Some(self.room.unpack(&mut file, name, claimed));
         }

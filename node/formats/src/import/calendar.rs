@@ -105,9 +105,11 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             _ => {}
         }
     }
+
     if let Some((unended, _)) = open {
         entries.skip(unended.entry.line(), Reason::CutOff {});
     }
+
     push_newest(events, &mut entries)?;
     entries.finish(Format::Calendar)
 }
@@ -128,11 +130,13 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
             .or_default()
             .push(at);
     }
+
     let mut replaced_by = HashMap::new();
     for ((uid, _), same) in versions {
         let Some(newest) = same.iter().copied().max_by_key(|at| events[*at].revision()) else {
             continue;
         };
+
         // Some programs give all events the same UID. So among equally new versions, each title is
         // a separate event.
         let revision = events[newest].revision();
@@ -151,9 +155,11 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
                 replaced_by.insert(at, events[later].entry.line());
             }
         }
+
         let Event {
             entry, occurrence, ..
         } = &mut events[newest];
+
         // Two exports may name the same occurrence in different zones.
         entry.given = (taken.len() == 1).then(|| match occurrence {
             Some(moment) => ("occurrence".to_owned(), format!("{uid} {moment}")),
@@ -163,6 +169,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
             ),
         });
     }
+
     for (
         at,
         Event {
@@ -213,6 +220,7 @@ fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
             (line, _) => lines.push((number, line.to_vec())),
         }
     }
+
     let letters = |line| {
         String::from_utf8(line).unwrap_or_else(|old| encoding.decode(old.as_bytes()).0.into_owned())
     };
@@ -245,6 +253,7 @@ impl<'l> Property<'l> {
         if self.name == "DTSTART" {
             entry.day("date", day);
         }
+
         match self.name.as_str() {
             "DTSTART" if is_whole_day && day.is_some() => entry,
             "DTEND" if is_whole_day && day.is_some() => entry.day("ends_before", day),
@@ -285,6 +294,7 @@ impl<'l> Property<'l> {
         if self.value.trim().ends_with('Z') {
             return Some(TimeZone::UTC);
         }
+
         // Our own database also knows a name in other capitals.
         let name = self.zone()?;
         crate::time_text::zone(
@@ -306,6 +316,7 @@ impl<'l> Property<'l> {
         };
         let by_name = || self.known_zone()?.to_timestamp(time).ok();
         let by_file = || zones.moment(name, time);
+
         // For a name such as `(UTC+01:00) Our office`, calcard only guesses a zone from the offset.
         let moment = if name.starts_with('(') {
             by_file().or_else(by_name)

@@ -37,11 +37,13 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 .find(|balance| codes.contains(&balance.text("Tp")))
         };
         let mut sum = balance(&["OPBD", "PRCD"]).and_then(amount);
+
         for part in statement.all(&["Ntry"]) {
             if !matches!(part.text("Sts"), "BOOK" | "") {
                 entries.skip(part.line(), Reason::Pending {});
                 continue;
             }
+
             sum = sum.and_then(|sum| sum.plus(amount(part)?));
             let entry = payment(part, account, &mut entries);
             let told = [
@@ -52,6 +54,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 "counterparty",
             ]
             .map(|field| entry.get(field));
+
             if is_reference(&told[0])
                 && overlaps.is_repeated(told.each_ref().map(String::as_str), number)
             {
@@ -60,15 +63,18 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 entries.push(entry)?;
             }
         }
+
         if let Some(closing) =
             balance(&["CLBD"]).filter(|closing| sum.is_some() && amount(*closing) != sum)
         {
             entries.skip(closing.line(), Reason::BalancesUnrelated {});
         }
     }
+
     if let Some(line) = document.broken_at {
         entries.skip(line, Reason::CutOff {});
     }
+
     let mut imported = entries.finish(Format::Camt)?;
     let are_notices = statements
         .iter()
@@ -110,6 +116,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     let currency = part.first("Amt").attribute("Ccy");
     let is_reversal = matches!(part.text("RvslInd"), "true" | "1");
     let mut entry = Entry::on(part.line());
+
     entry
         .day("date", day("BookgDt").or_else(|| day("ValDt")))
         .day("value_date", day("ValDt"))
@@ -121,6 +128,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
         .text("bank_reference", part.text("AcctSvcrRef"))
         .text("type_code", codes)
         .text("reversal", if is_reversal { "yes" } else { "" });
+
     // A reversal names the parties of the payment that it undoes.
     let other = |direction: &str| {
         if (direction == "DBIT") == is_reversal {
@@ -149,10 +157,12 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
             .text("details", details.text("AddtlTxInf"));
         return entry;
     }
+
     for (number, details) in (1..).zip(batch.iter().take(BATCH_PARTS_MAX)) {
         let direction = Some(details.child("CdtDbtInd").own_text())
             .filter(|own| !own.is_empty())
             .unwrap_or(direction);
+
         // From version 3 on, a part has its own amount. Earlier versions list it among others, such
         // as the instructed amount.
         let sizes = [
@@ -166,6 +176,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
             .unwrap_or_default();
         let field = |name: &str| format!("split_{number}.{name}");
         let other = other(direction);
+
         entry
             .number(&field("amount"), signed(size.own_text(), direction))
             .text(
@@ -182,6 +193,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
             .text(&field("description"), &remittance(*details))
             .text(&field("mandate"), details.text("MndtId"));
     }
+
     if let Some(first) = batch.get(BATCH_PARTS_MAX) {
         entries.skip(
             first.line(),

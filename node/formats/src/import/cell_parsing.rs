@@ -151,6 +151,7 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     if text.len() > WRITTEN_MAX_BYTES {
         return None;
     }
+
     let first = text.find(|letter: char| letter.is_ascii_digit())?;
     let end = text.rfind(|letter: char| letter.is_ascii_digit())? + 1;
     // Accept `.5`, but not `Fr.5`.
@@ -164,12 +165,14 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(fits) {
         return None;
     }
+
     let mut beside = Beside::default();
     beside.read(&text[..end - body.len()])?;
     // `C12` is a seat number, not a credit.
     if beside.way.is_some() && !body.contains(['.', ',']) {
         return None;
     }
+
     // Some countries write zero cents as a dash.
     let behind = &text[end..];
     beside.read(
@@ -181,6 +184,7 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     if beside.signs > 1 || beside.opened != beside.closed {
         return None;
     }
+
     let count = |mark: char| body.matches(mark).count();
     let says = match (count('.'), count(',')) {
         (0, 0) => Says::Whole,
@@ -227,9 +231,11 @@ fn size(body: &str, point: char) -> Option<Decimal> {
         }
         _ => true,
     };
+
     if !grouped || !groups.clone().all(digits) || !digits(fraction) {
         return None;
     }
+
     let fraction = fraction.trim_end_matches('0');
     let mut all = whole
         .bytes()
@@ -269,6 +275,7 @@ impl Numbers {
         let Some(Shape { body, says, .. }) = shape(text) else {
             return false;
         };
+
         let point = match says {
             Says::Whole => '.',
             Says::Either(_) => return true,
@@ -316,6 +323,7 @@ impl Numbers {
             measure,
             ..
         } = beside;
+
         Some(Amount {
             size: size(body, point)?,
             is_negative: is_negative || opened,
@@ -352,6 +360,7 @@ fn three(text: &str) -> Option<(char, [&str; 3])> {
         .filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
     let (second, rest) = digits(rest[mark.len_utf8()..].trim_start())?;
     let (third, rest) = digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
+
     let is_time = rest.strip_prefix([' ', 'T', '-']).is_some_and(|time| {
         time.len() >= 4
             && time
@@ -375,6 +384,7 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     if text.len() > WRITTEN_MAX_BYTES || !(3..=6).contains(&digits) {
         return None;
     }
+
     let separates = |letter: char| {
         letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º')
     };
@@ -396,10 +406,12 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
             return None;
         }
     }
+
     let [first, second] = numbers;
     if second.is_empty() {
         return None;
     }
+
     let month = month_named?;
     Some(if first.len() == 4 {
         (second, month, first)
@@ -512,6 +524,7 @@ impl Days {
         {
             return Some(day);
         }
+
         let is_compact = are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20")
             || self.is_said && are_digits(text, &[6]);
         let compact = is_compact.then(|| ('/', [&text[..2], &text[2..4], &text[4..]]));
@@ -525,6 +538,7 @@ impl Days {
         if self.year_first && first.len() == 2 && third.len() <= 2 {
             return date(first, second, third, century);
         }
+
         let day_first = match (self.day_first, self.month_first) {
             _ if is_over_12(first)
                 || first.trim_start_matches('0') == second.trim_start_matches('0') =>
@@ -538,6 +552,7 @@ impl Days {
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
         };
+
         let (day, month) = if day_first {
             (first, second)
         } else {
@@ -579,6 +594,7 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
         let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else {
             continue;
         };
+
         if first.len() != 2
             || last.len() != 2
             || first < "10"
@@ -586,6 +602,7 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
         {
             return false;
         }
+
         is_later &= mark == '-' && first > last;
         firsts.insert(first);
         lasts.insert(last);
@@ -604,6 +621,7 @@ pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
                 .map(|time| TimeZone::UTC.to_datetime(time).date())
         })
         .ok()?;
+
     Date::new(
         day.year(),
         day.month().unsigned_abs(),
@@ -633,6 +651,7 @@ pub(super) fn without_hour(text: &str) -> (&str, bool) {
     let Some(colon) = text.find(':') else {
         return (text, false);
     };
+
     let day = text[..colon].trim_end_matches(|letter: char| letter.is_ascii_digit());
     (
         day.trim_end_matches(|letter: char| {
@@ -649,6 +668,7 @@ pub(super) fn instant(text: &str) -> Option<Moment> {
     if let Some(moment) = Moment::parse(text) {
         return Some(moment);
     }
+
     let zone_at = text
         .get(19..)?
         .find(|letter: char| !letter.is_ascii_digit() && letter != '.')?
@@ -683,6 +703,7 @@ pub(super) fn plain_number(text: &str) -> Option<Decimal> {
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
+
     let size = Decimal::parse(&format!("0{whole}.{fraction}0"))?;
     Some(if text.starts_with('-') {
         size.negated()

@@ -35,6 +35,7 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
     if size_bytes > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: size_bytes });
     }
+
     // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
     if hints.about.is_none()
         && hints.format.is_none_or(Format::is_paper)
@@ -42,6 +43,7 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
     {
         return paper::import_confined(bytes.as_ref(), &hints);
     }
+
     // The child can't look up the system's zone.
     let zone = jiff::tz::TimeZone::system();
     let hints = Hints {
@@ -54,6 +56,7 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
         Some(size_bytes as u64),
     );
     let outcome = stream.and_then(|stream| receive(stream, size_bytes));
+
     outcome.unwrap_or_else(|why| {
         Err(ImportError::Stopped {
             file: hints.name.to_owned(),
@@ -143,6 +146,7 @@ pub fn receive(
     while let Some(record) = stream.frame(RECORD_MAX_BYTES)? {
         imported.records.push_checked(&record, &mut budget)?;
     }
+
     // The shape is written to a file of the home.
     let is_sound = !imported.records.is_empty()
         && imported
@@ -212,6 +216,7 @@ mod tests {
         ] {
             assert_eq!(read(bytes, hints()), import::read_encoded(bytes, hints()));
         }
+
         let event = read(EVENT, hints()).unwrap();
         assert!(
             import::text_of(&event.records.get(0).fields, "from")
@@ -225,6 +230,7 @@ mod tests {
         let x = || Value::text("x");
         let [words, one] = frames(vec![x()], 0);
         assert_eq!(received(&[&words, &one]), Ok(1));
+
         let record = |values, likely| frames(values, likely)[1].clone();
         let unsorted = ["b", "a"]
             .map(|name| (name.to_owned(), Scalar::Boolean(true)))
@@ -243,6 +249,7 @@ mod tests {
             &[&words, &record(vec![Value::Map(unsorted)], 0)],
             &[&words, &record(vec![Value::text("x".repeat(300_000))], 0)],
         ];
+
         for (number, frames) in lies.into_iter().enumerate() {
             assert_eq!(received(frames), Err(Stopped::Crashed), "lie {number}");
         }

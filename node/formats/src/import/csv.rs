@@ -106,6 +106,7 @@ pub(super) fn titled_rows(
         .take(COLUMNS_MAX)
         .map(super::field_name)
         .collect();
+
     let (rows, too_wide): (Vec<_>, Vec<_>) =
         rows.partition(|(_, cells)| filled(cells) <= titles.len());
     for (line, cells) in too_wide {
@@ -189,6 +190,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             collected.skip(row.place(), Reason::OtherTable { last_line });
             break;
         }
+
         count += 1;
         let says_something = filled(&row.cells) > 0 && !row.cells.iter().eq(&titles);
         if row.open_quote.is_none() && says_something {
@@ -260,6 +262,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         if row.open_quote.is_none() && filled(&row.cells) == 0 {
             continue;
         }
+
         let is_short_end =
             may_have_balances && (place == 0 || place + 1 == count) && row.cells.len() + 2 <= usual;
         let day = table.when.and_then(|column| table.day(&row.cells, column));
@@ -270,6 +273,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         let of_row = readings
             .as_mut()
             .map(|all| all.remove(&row.line).unwrap_or(Ok(Vec::new())));
+
         match (
             aside.or(is_short_end.then_some(Reason::ShortEnd {})),
             of_row,
@@ -282,6 +286,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
                 });
             }
         }
+
         is_first = false;
         if drafts.len() > RECORDS_MAX || readings.is_some() && place == RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
@@ -336,6 +341,7 @@ fn kind_of(
     if let Some(kind) = said.or_else(|| map?.kind.clone()) {
         return Ok((kind, false));
     }
+
     let is_open = by_titles
         .as_ref()
         .is_none_or(|kind| kind.as_str() == "contact");
@@ -346,6 +352,7 @@ fn kind_of(
     {
         return Ok((payments, !has_amounts));
     }
+
     by_titles
         .map(|kind| (kind, false))
         .ok_or(ImportError::NeedsKind {
@@ -395,6 +402,7 @@ fn doubt_unread(
     if table.when.is_none() || no_day * 2 > drafts.len() || has_nothing && lack_amounts == 0 {
         table.unsure.insert(Topic::Date);
     }
+
     let is_sparse = may_be_payments && lack_amounts > drafts.len() && !table.map.has_amounts();
     if no_amount * 2 > drafts.len() || is_sparse || has_nothing && lack_amounts > 0 {
         table.unsure.insert(Topic::Amount);

@@ -17,15 +17,18 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     if paper::is_pdf(bytes) {
         return Ok(Format::Pdf);
     }
+
     // This comes before the rest, since a mail may contain a vCard or binary data.
     if super::mail::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
         return Err(LooksLike::Mail);
     }
+
     match signature(bytes) {
         Some(LooksLike::Zip) if is_workbook(bytes) => return Ok(Format::Xlsx),
         Some(known) => return Err(known),
         None => {}
     }
+
     let sample = sample(bytes);
     let first = sample.trim_start();
     match (
@@ -39,6 +42,7 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
         (Some(format), _) => return Ok(*format),
         (None, None) => {}
     }
+
     let extension = Path::new(name)
         .extension()
         .and_then(|e| e.to_str())
@@ -81,6 +85,7 @@ fn sample(bytes: &[u8]) -> String {
     {
         head = &head[..end];
     }
+
     let mark = if bytes.starts_with(b"\xEF\xBB\xBF") {
         3
     } else {
@@ -98,6 +103,7 @@ fn prefix(text: &str) -> Option<LooksLike> {
     if text.starts_with("From ") && text.contains("\nFrom:") {
         return Some(LooksLike::Mail);
     }
+
     let starts = |prefix: &str| {
         text.get(..prefix.len())
             .is_some_and(|head| head.eq_ignore_ascii_case(prefix))

@@ -124,11 +124,13 @@ impl<'k> Drafts<'k> {
                 .iter()
                 .for_each(|given| bearers.entry(given).or_default().push((at, draft)));
         }
+
         let mut replaced_by = HashMap::new();
         for same in bearers.values().filter(|same| same.len() > 1) {
             let Some((_, newest)) = same.iter().max_by_key(|(_, draft)| draft.revised()) else {
                 continue;
             };
+
             let names: HashSet<String> = same
                 .iter()
                 .map(|(_, draft)| name_of(&draft.fields))
@@ -144,6 +146,7 @@ impl<'k> Drafts<'k> {
                 replaced_by.extend(older.map(|(at, _)| (*at, line)));
             }
         }
+
         for (at, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
             match replaced_by.remove(&at) {
                 Some(later_line) => {
@@ -182,6 +185,7 @@ impl<'k> Drafts<'k> {
         });
         let mut ids = Ids::default();
         let mut given_ids = vec![None; self.all.len()];
+
         for at in order {
             let Draft {
                 fields, content, ..
@@ -191,11 +195,13 @@ impl<'k> Drafts<'k> {
                 None => ids.give(self.schema, fields, first_day(fields), *content),
             };
         }
+
         for ((draft, identity), id) in self.all.into_iter().zip(identities).zip(given_ids) {
             let Some(id) = id else {
                 collected.skip(draft.place, repeated.clone());
                 continue;
             };
+
             let record = RecordPath {
                 kind: self.kind.clone(),
                 id,
@@ -373,6 +379,7 @@ pub(super) fn uid(text: &str) -> String {
         && bare
             .bytes()
             .all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+
     format!(
         "uid:{}",
         if is_uuid {

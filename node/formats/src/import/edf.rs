@@ -37,6 +37,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             )
         })
         .collect();
+
     for of_day in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
         let [(_, [day, ..]), readings @ ..] = of_day else {
             continue;
@@ -44,6 +45,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         let Some(day) = local_time(day).map(|day| day.date()) else {
             continue;
         };
+
         let times: Vec<Time> = readings
             .iter()
             .filter_map(|(_, [time, ..])| time.parse().ok())
@@ -59,6 +61,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 entries.skip(*line, Reason::BetweenReadings {});
                 continue;
             }
+
             // Midnight at the top of a day is that day's end.
             is_first &= time == Time::midnight();
             let day = if is_first {
@@ -73,6 +76,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 entries.skip(*line, Reason::SameRow {});
                 continue;
             };
+
             let mut entry = clock.reading(*line, start, minutes, plain_number(power), 1);
             entry.text("direction", "drawn").text("quality", quality);
             entries.push(entry)?;

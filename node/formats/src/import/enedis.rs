@@ -49,6 +49,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let Some(at) = rows.iter().position(|(_, cells)| is_header(cells)) else {
         return entries.finish(Format::Enedis);
     };
+
     let above = || {
         rows[..at]
             .iter()
@@ -61,6 +62,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let header = &rows[at].1;
     let rows = &rows[at + 1..];
     let mut clock = FrenchClock::new();
+
     for (at, (line, cells)) in rows.iter().enumerate() {
         let cell = |at: usize| cells.get(at).copied().unwrap_or_default();
         let mut entry = if header.starts_with(&DAYS) {
@@ -87,6 +89,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             entries.skip(*line, Reason::NoDay {});
             continue;
         };
+
         entry
             .text("meter", meter.unwrap_or_default())
             .text("direction", if is_fed_in { "fed in" } else { "drawn" });

@@ -84,6 +84,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 _ => entry.text(field.as_str(), cell),
             };
         }
+
         if entry.get("name").is_empty() {
             let parts = ["given_name", "additional_names", "family_name"]
                 .map(|part| entry.get(part))

@@ -59,11 +59,13 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             );
             continue;
         };
+
         let power = power
             + reading_type
                 .text("powerOfTenMultiplier")
                 .parse::<i16>()
                 .map_or(0, i32::from);
+
         // These are the codes of `cumulative` and `summation`, whose values are those of a counter.
         if ["3", "9"].contains(&reading_type.text("accumulationBehaviour")) {
             entries.skip(
@@ -74,6 +76,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             );
             continue;
         }
+
         let is_gas = ["7", "8"].contains(&reading_type.text("commodity"));
         let shared = [
             ("unit", *unit),
@@ -98,6 +101,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                     .unwrap_or_default(),
             ),
         ];
+
         for reading in block.all(&["IntervalReading"]) {
             let micros = |path| {
                 reading
@@ -121,6 +125,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             entries.push(entry)?;
         }
     }
+
     if let Some(line) = document.broken_at {
         entries.skip(line, Reason::CutOff {});
     }
@@ -145,6 +150,7 @@ impl<'d> Linked<'d> {
             .iter()
             .flat_map(|entry| links(*entry, relation).map(|link| (link, *entry)))
             .collect();
+
         Self {
             by_link,
             only: if all.len() == 1 {

@@ -97,6 +97,7 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
         bincode::config::standard(),
     )
     .map_err(io::Error::other)?;
+
     // This child stays for the next file, while three other processes hold the samples.
     drop(export);
     #[cfg(not(target_arch = "wasm32"))]
@@ -122,6 +123,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         }
     };
     let mut collected = Collected::of(bytes);
+
     if let Some((item, is_full)) = condensed.stopped_at {
         collected.skip(
             Position::Item(item),
@@ -132,12 +134,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             },
         );
     }
+
     for (list, count) in condensed.unreadable {
         collected.skip(
             Position::List(label(list)),
             Reason::UnreadableSamples { count },
         );
     }
+
     for Day {
         measure,
         day,
@@ -157,6 +161,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             None => collected.skip(Position::FurtherOn, Reason::CutOff {}),
         }
     }
+
     if condensed.others > 0 {
         collected.skip(
             Position::OtherLists,

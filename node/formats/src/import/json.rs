@@ -76,6 +76,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     for document in documents {
         reader.document(document.map_err(|broken| reader.broken(&broken))?)?;
     }
+
     let Reader {
         drafts,
         mut collected,
@@ -85,6 +86,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     if let Some(drafts) = drafts {
         drafts.settle(&Reason::SameItem {}, &mut collected)?;
     }
+
     let format = if is_export {
         Format::Allod
     } else {
@@ -145,11 +147,13 @@ impl<'t> Reader<'t, '_> {
                 self.item(item)?;
                 continue;
             };
+
             let is_list = is_wrapping || (is_whole_file && self.is_meant(item, best)?);
             if !is_list {
                 self.item(item)?;
                 continue;
             }
+
             // Lists with the same last name count as one, such as the `items` of a password
             // manager's several vaults.
             let taken = best.name.clone();
@@ -181,6 +185,7 @@ impl<'t> Reader<'t, '_> {
         if begins(json) != b'{' || above.matches('.').count() >= WRAPPINGS_MAX {
             return Ok(false);
         }
+
         let mut is_wrapping = true;
         for (name, member) in self.pairs(json)? {
             let plain = plain_name(&name, "").unwrap_or_default();
@@ -206,6 +211,7 @@ impl<'t> Reader<'t, '_> {
                 b'[' | b'{' | b'n' => {}
                 _ => is_wrapping &= !self.is_telling(&plain),
             }
+
             if !is_wrapping && !all {
                 return Ok(false);
             }
@@ -229,6 +235,7 @@ impl<'t> Reader<'t, '_> {
                 .filter_map(|(name, _)| plain_name(name, ""))
                 .any(|name| self.is_telling(&name)))
         };
+
         Ok(is_of_kind
             || list.bytes > VALUE_MAX_BYTES
             || ((word == "items" || list.fits > self.fits(object)?) && is_bare()?))
@@ -274,6 +281,7 @@ impl<'t> Reader<'t, '_> {
             .text
             .get(..before + column.saturating_sub(1))
             .unwrap_or_default();
+
         let fault = match broken.classify() {
             Category::Eof => JsonFault::Cut,
             _ if before.trim_end().ends_with(',')
@@ -283,6 +291,7 @@ impl<'t> Reader<'t, '_> {
             }
             _ => JsonFault::of(&broken.to_string()),
         };
+
         ImportError::Broken {
             line,
             column,
@@ -321,6 +330,7 @@ impl<'t> Reader<'t, '_> {
         if raw.get().len() > JSON_ITEM_MAX_BYTES {
             return Err(ImportError::ItemTooLarge { item: self.items });
         }
+
         let place = Position::Item(self.items);
         let json = whole(raw, LEVELS_MAX).map_err(|fault| self.fault_at(raw, fault))?;
         let Json::Object(members) = &json else {
@@ -332,16 +342,19 @@ impl<'t> Reader<'t, '_> {
             );
             return Ok(());
         };
+
         let Some(drafts) = &mut self.drafts else {
             return Err(ImportError::NeedsKind {
                 format: Format::Json,
             });
         };
+
         let flat = flatten(members);
         if flat.len() > FIELDS_PER_RECORD_MAX {
             self.collected.skip(place, too_many_fields(flat.len()));
             return Ok(());
         }
+
         let (names, values): (Vec<_>, Vec<_>) = flat.into_iter().unzip();
         let mut fields = Vec::with_capacity(values.len());
         for ((name, field), json) in self.naming.assign(&names).into_iter().zip(values) {
@@ -353,10 +366,12 @@ impl<'t> Reader<'t, '_> {
                 fields.push((name, value));
             }
         }
+
         if fields.is_empty() {
             self.collected.skip(place, Reason::NoValue {});
             return Ok(());
         }
+
         let mut content = Content::default();
         content.members(members);
         let (given, number) = identifier(members);
@@ -380,6 +395,7 @@ impl<'t> Reader<'t, '_> {
                 version: version.get().chars().take(64).collect(),
             });
         }
+
         for (_, records) in members.iter().filter(|(name, _)| name == RECORDS) {
             if begins(records) != b'[' {
                 return Err(self.fault_at(records, JsonFault::Records));
@@ -404,6 +420,7 @@ impl<'t> Reader<'t, '_> {
             self.collected.skip(place, Reason::NoRecord {});
             return Ok(());
         };
+
         if let Some(kind) = self.kind.filter(|kind| **kind != record.kind) {
             let wanted = kind.to_string();
             let kind = record.kind.to_string();
@@ -411,6 +428,7 @@ impl<'t> Reader<'t, '_> {
                 .skip(place, Reason::OtherKind { kind, wanted });
             return Ok(());
         }
+
         let mut fields = Vec::with_capacity(members.len());
         let mut left_out = None;
         for (name, member) in members {
@@ -438,12 +456,14 @@ impl<'t> Reader<'t, '_> {
                 },
             }
         }
+
         if let Some(reason) = left_out {
             self.collected.skip(Position::Record(item), reason);
             if fields.is_empty() {
                 return Ok(());
             }
         }
+
         let about = json["about"].as_str().map(str::to_owned);
         self.collected.take(
             ImportItem {
@@ -470,12 +490,14 @@ fn identifier(members: &Members) -> (Option<String>, Option<String>) {
         Json::Number(number) => Some(number.to_string()),
         _ => None,
     };
+
     let Some(text) = IDENTIFIERS
         .iter()
         .find_map(|wanted| member(wanted).and_then(|(_, json)| written(json)))
     else {
         return (None, None);
     };
+
     let stands_alone =
         text.len() >= IDENTIFIER_MIN_BYTES && text.bytes().any(|byte| byte.is_ascii_digit());
     if stands_alone {
@@ -537,6 +559,7 @@ fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reaso
     if name == ID_FIELD {
         return Err(Reason::OwnId {});
     }
+
     let word = member["type"].as_str().unwrap_or_default();
     let value_type = Type::parse(word).ok_or_else(|| Reason::NoType {
         word: word.to_owned(),
@@ -616,9 +639,11 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
             }
         }
     }
+
     if let Some(scalar) = untyped_scalar(json) {
         return Value::Scalar(scalar);
     }
+
     if let Json::Array(items) = json
         && items.len() <= ITEMS_PER_VALUE_MAX
         && let Some(scalars) = items
@@ -628,6 +653,7 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
     {
         return Value::List(scalars);
     }
+
     match json {
         Json::Number(number) => Value::text(number.to_string()),
         deeper => {

@@ -103,6 +103,7 @@ impl Sender {
         if !other.first.is_empty() && other.first < self.first {
             self.first = other.first;
         }
+
         self.mails = count(self.mails, other.mails);
         self.purchases = count(self.purchases, other.purchases);
         self.ads = count(self.ads, other.ads);
@@ -153,6 +154,7 @@ impl Survey {
             survey.count(&block[1..]);
             return Ok(survey);
         }
+
         loop {
             let is_last =
                 file.take(MAIL_BLOCK_BYTES as u64).read_to_end(&mut block)? < MAIL_BLOCK_BYTES;
@@ -194,6 +196,7 @@ impl Survey {
         let Some(author) = headers::author(mail) else {
             return;
         };
+
         self.mails += 1;
         match author {
             Author::Company(sender) => self.add_sender(sender, true),

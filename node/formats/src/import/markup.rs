@@ -44,6 +44,7 @@ impl Document {
         let mut line = 1;
         let mut counted = 0;
         let mut takes_text = false;
+
         loop {
             let at = usize::try_from(reader.buffer_position())
                 .unwrap_or(usize::MAX)
@@ -106,6 +107,7 @@ impl Document {
                 }
                 Ok(_) => continue,
             };
+
             if let Some(last) = elements.last_mut()
                 && takes_text
             {

@@ -29,6 +29,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let mut account = "";
     let mut currency = "";
     let mut sum = None;
+
     // A statement is identified by its number and its opening balance.
     let mut number = "";
     let mut opening = (0, "");
@@ -59,12 +60,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                     &type_code(lines[0], texts.first().unwrap_or(&"")),
                 );
                 details::describe(&texts, amount.is_some_and(Decimal::is_negative), &mut entry);
+
                 // Some banks give the other account a line of its own.
                 if let Some(iban) = lines.get(1).filter(|text| {
                     is_iban(text.trim()) && entry.get("counterparty_account").is_empty()
                 }) {
                     entry.text("counterparty_account", iban);
                 }
+
                 // In a truncated file, the last payment may lack part of the text that identifies
                 // it.
                 if tags.peek().is_none() {
@@ -84,6 +87,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             _ => {}
         }
     }
+
     let mut imported = entries.finish(Format::Mt940)?;
     references::identify(&mut imported.records, Differing::SaysNothing);
     Ok(imported)
@@ -145,6 +149,7 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     entry
         .text("reference", own.trim_start_matches("NONREF"))
         .text("bank_reference", banks);
+
     entry.text(
         "reversal",
         if direction.trim().starts_with('R') {
@@ -153,6 +158,7 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
             ""
         },
     );
+
     // A leading R marks a reversal. A trailing letter is the third letter of the currency.
     match direction.trim().as_bytes() {
         [b'D', ..] | [b'R', b'C', ..] => plain_number(size).map(Decimal::negated),

@@ -34,6 +34,7 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
             .filter(|letter| !is_combining_mark(*letter))
             .collect(),
     };
+
     // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes
     // it (`kWh`, `eMail`).
     let mut after_small = false;
@@ -43,6 +44,7 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
             plain.push('_');
             word = 0;
         }
+
         after_small = letter.is_ascii_lowercase() || letter.is_ascii_digit();
         word = if letter.is_ascii_alphanumeric() {
             word + 1
@@ -62,6 +64,7 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
             _ => {}
         }
     }
+
     let plain = plain.trim_matches(['_', '.', '-']);
     let first = plain.chars().next()?;
     let plain = if first.is_ascii_digit() {
@@ -104,6 +107,7 @@ pub(super) fn slug(name: &str) -> Option<String> {
             slug.push(next);
         }
     }
+
     let slug = slug.trim_matches('-');
     (!slug.is_empty()).then(|| slug.to_owned())
 }
@@ -144,6 +148,7 @@ impl<'s> Naming<'s> {
                 }
             }
         }
+
         let mut last_number: HashMap<&str, usize> = HashMap::new();
         let mut fields = Vec::with_capacity(plain.len());
         for (name, slot) in plain.iter().zip(assigned) {

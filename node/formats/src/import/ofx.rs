@@ -61,6 +61,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             ),
         }
     }
+
     let payments = corrected(payments, &mut entries);
     let unsigned = first_unsigned_debit(&payments);
     let marks = |entry: &Entry| {
@@ -73,6 +74,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     for mark in payments.iter().flat_map(marks) {
         *counts.entry(mark).or_default() += 1;
     }
+
     for mut entry in payments {
         // Some banks renew every FITID at each download. So each FITID is its own identifier type.
         // An equal one then matches the payment, and a different one does not rule it out. Equal
@@ -83,12 +85,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));
         entries.push(entry)?;
     }
+
     if let Some(line) = document.broken_at {
         entries.skip(line, Reason::CutOff {});
     }
     let Some(line) = unsigned else {
         return entries.finish(Format::Ofx);
     };
+
     entries.skip(line, Reason::UnsignedDebits {});
     // The signs are set last, so that a payment is identified by what its file says.
     let mut imported = entries.finish(Format::Ofx)?;

@@ -146,6 +146,7 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
     if senders.max(people) > SENDERS_MAX {
         return Err(Stopped::Output);
     }
+
     let mut survey = Survey {
         mails: mails.into(),
         ..Survey::default()
@@ -154,6 +155,7 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
         let sender: Sender = stream.json(SENDER_MAX_BYTES)?;
         survey.senders.insert(sender.sender.clone(), sender);
     }
+
     for _ in 0..people {
         survey.people.insert(stream.json(SENDER_MAX_BYTES)?);
     }
@@ -175,10 +177,12 @@ fn work(parent: &Parent) -> io::Result<()> {
         let Ok(survey) = Survey::read(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
+
         return parent
             .send_json(&Look::Mail)
             .and_then(|()| send_survey(parent, &survey));
     }
+
     if what.is_none() && detect::is_health_export(&beginning, &name) {
         let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
@@ -187,6 +191,7 @@ fn work(parent: &Parent) -> io::Result<()> {
             .send_json(&Look::Condensed)
             .and_then(|()| parent.send(&bytes));
     }
+
     match parent.size_bytes() {
         _ if crate::export::is_original(&name) => {}
         Some(size_bytes) => {
@@ -273,11 +278,13 @@ mod tests {
             Err(Stopped::Crashed)
         );
         assert_eq!(members(&[mail, b"[1,20001,0]"]), Err(Stopped::Output));
+
         let person = format!("{:?}", "x".repeat(SENDER_MAX_BYTES));
         assert_eq!(
             members(&[mail, b"[1,0,1]", person.as_bytes()]),
             Err(Stopped::Output)
         );
+
         let long = format!(r#"{{"File":"{}"}}"#, "x".repeat(2_000));
         assert_eq!(members(&[long.as_bytes(), b"x"]), Err(Stopped::Crashed));
         assert_eq!(

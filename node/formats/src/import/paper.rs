@@ -158,6 +158,7 @@ impl Paper {
             last.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
         };
         let file_name = label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
+
         Some(Self {
             original: fingerprint(bytes),
             bytes: bytes.len() as u64,
@@ -195,6 +196,7 @@ impl Paper {
             ),
             ("original", text(&self.original)),
         ];
+
         self.reading
             .fields(&self.title())
             .into_iter()
@@ -257,6 +259,7 @@ impl Reading {
                     .then_some(Value::Scalar(Scalar::Boolean(true))),
             ),
         ];
+
         let is_guessed =
             |name| !self.is_exact || (self.is_sign_guessed && matches!(name, "amount" | "payable"));
         let has_values = self.category != Category::Other || self.amount.is_some();
@@ -321,9 +324,11 @@ impl Reading {
                 ..Self::default()
             };
         }
+
         let short =
             |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
         let day = |day: &Date| Value::Scalar(Scalar::Date(*day)).checked().is_ok();
+
         // No sum of amounts below 10^15 overflows.
         let money = |amount: &Decimal| {
             amount
@@ -335,6 +340,7 @@ impl Reading {
         self.discounts.sort_by_key(|(until, _)| *until);
         self.discounts.dedup_by_key(|(until, _)| *until);
         self.discounts.truncate(DISCOUNTS_MAX);
+
         Self {
             author: self.author.and_then(short),
             refers_to: self.refers_to.as_deref().map(plain).and_then(short),
@@ -398,6 +404,7 @@ fn pdf_within(bytes: &[u8]) -> Option<&[u8]> {
     if trimmed.starts_with(b"%PDF") {
         return Some(trimmed);
     }
+
     let start = memchr::memmem::find(&bytes[..bytes.len().min(1_024)], b"%PDF-")?;
     bytes
         .trim_ascii_end()
@@ -418,6 +425,7 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
     if bytes.len() > PAPER_MAX_BYTES {
         return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
     }
+
     let Some(paper) = paper else {
         let looks_like = signature(bytes).unwrap_or(LooksLike::NoInvoice);
         return Err(ImportError::NothingFound {
@@ -425,6 +433,7 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
             skipped: Vec::new(),
         });
     };
+
     let records = [paper.item()].into_iter().collect();
     Ok(Imported {
         format: paper.format,

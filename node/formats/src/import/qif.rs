@@ -54,6 +54,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         days.observe(&payment.day());
         numbers.observe(payment.amount());
     }
+
     let days = days.or_said(hints.map.and_then(|map| map.day_order()));
     let numbers = hints.map.and_then(|map| map.point()).unwrap_or(numbers);
     let number = |text: &str| numbers.amount(text).map(|amount| amount.signed());
@@ -62,6 +63,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             entries.skip(payment.line, Reason::Balance {});
             continue;
         }
+
         let day = payment.day();
         let amount = payment.amount();
         if days.is_unclear(&day) {
@@ -70,6 +72,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         if numbers.is_unclear(amount) {
             return Err(Understood::ambiguous(Topic::Decimal, amount, hints.map));
         }
+
         // Files go back to the 1980s. Quicken marks a year from 2000 on with an apostrophe.
         let is_old = matches!(day.as_bytes(), [.., b'/' | b'.' | b'-', b'8' | b'9', _])
             && !payment.part("D").is_some_and(|day| day.contains('\''));
@@ -84,6 +87,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         );
         let mut split = 0;
         let mut of_split = Vec::new();
+
         for (letter, text) in payment.parts {
             // A split without a category has no `S`, so it begins where a letter repeats.
             if matches!(letter, "S" | "E" | "$") {
@@ -147,6 +151,7 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
             _ => {}
         }
     }
+
     if let Some(payment) = open {
         entries.skip(payment.line, Reason::CutOff {});
     }

@@ -91,6 +91,7 @@ impl Records {
             .collect();
         hashed.sort_unstable();
         let mut kept = vec![true; self.len()];
+
         for alike in hashed.chunk_by(|one, other| one.0 == other.0) {
             for (place, (_, index)) in alike.iter().enumerate() {
                 kept[*index] = alike[place + 1..]

@@ -30,6 +30,7 @@ pub(super) fn identify(payments: &mut Records, differing: Differing) {
     for mark in marks.iter().flatten() {
         *counts.entry(mark).or_default() += 1;
     }
+
     payments.edit(|index, payment| {
         let own: Vec<String> = marks[index]
             .iter()

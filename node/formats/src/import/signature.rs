@@ -13,12 +13,14 @@ pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
         (b"SQLite format 3", LooksLike::Sqlite),
         (b"\xd0\xcf\x11\xe0", LooksLike::OldOffice),
     ];
+
     if bytes.iter().all(u8::is_ascii_whitespace) {
         return Some(LooksLike::Empty);
     }
     if let Some((_, what)) = KNOWN.iter().find(|(magic, _)| bytes.starts_with(magic)) {
         return Some(*what);
     }
+
     let utf_16 = !text::encoding(bytes).0.is_ascii_compatible();
     let head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
     (!utf_16 && head.contains(&0)).then_some(LooksLike::Binary)

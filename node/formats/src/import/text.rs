@@ -31,11 +31,13 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
     if let Some(marked) = Encoding::for_bom(bytes) {
         return marked;
     }
+
     match bytes {
         [low, 0, next, 0, ..] if *low != 0 && *next != 0 => return (UTF_16LE, 0),
         [0, low, 0, next, ..] if *low != 0 && *next != 0 => return (UTF_16BE, 0),
         _ => {}
     }
+
     if is_utf_8(bytes) {
         (UTF_8, 0)
     } else {

@@ -80,6 +80,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         decoded = encoding.decode_without_bom_handling(&bytes[mark..]).0;
         decoded.as_bytes()
     };
+
     // Classic Mac OS ends lines with a carriage return alone.
     let with_feeds;
     let body = if body.contains(&b'\n') || !body.contains(&b'\r') {
@@ -91,6 +92,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             .collect::<Vec<_>>();
         &with_feeds
     };
+
     let kind = kind
         .cloned()
         .unwrap_or_else(|| Kind::parse("contact").expect("a name"));
@@ -105,6 +107,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             },
         }
     }
+
     drafts.keep_newest(&mut collected);
     drafts.settle(&Reason::SameCard {}, &mut collected)?;
     Ok(collected.finish(
@@ -138,6 +141,7 @@ fn record(
             collected.skip(place, Reason::NoColon {});
         }
     }
+
     let version = properties
         .iter()
         .find(|(_, property)| property.name == "VERSION")
@@ -149,6 +153,7 @@ fn record(
         labels: labels(&mut properties),
         ..Reading::default()
     };
+
     for (place, property) in properties {
         let Some(held) = property.content(version.as_deref()) else {
             collected.skip(
@@ -167,12 +172,14 @@ fn record(
                 collected.skip(place, Reason::RecordFull { property, most });
                 break;
             }
+
             match collected.checked(value, &place, &property.name) {
                 Some(value) => reading.fields.push((name, value)),
                 None => break,
             }
         }
     }
+
     reading.name_from_parts();
     let fields = reading.fields;
     if fields
@@ -181,6 +188,7 @@ fn record(
     {
         return None;
     }
+
     let given = text_of(&fields, "uid").map(|text| uid(&text));
     Some(Draft {
         given,
@@ -206,6 +214,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
             let Some(Held::Text(text)) = property.content(None) else {
                 return true;
             };
+
             // Apple wraps its built-in labels, as in `_$!<Anniversary>!$_`.
             let text = text
                 .trim()
@@ -243,6 +252,7 @@ impl Reading {
         if fields.is_empty() {
             return Vec::new();
         }
+
         let mut label = property.types();
         if is_bytes && fields.len() == 1 && !label.is_empty() {
             fields.push((
@@ -250,6 +260,7 @@ impl Reading {
                 Value::text(media_type(&property.name, &label.remove(0))),
             ));
         }
+
         // `pref` means nothing for a property that occurs only once.
         if !matches!(
             &*property.name,
@@ -257,6 +268,7 @@ impl Reading {
         ) {
             label.retain(|word| word != "pref");
         }
+
         label.extend(
             property
                 .group
@@ -267,6 +279,7 @@ impl Reading {
         if !label.is_empty() {
             fields.push((format!("{base}.label"), Value::text(label.join(", "))));
         }
+
         if let Some(whole) = property.parameter("LABEL") {
             let whole = whole
                 .replace("^n", "\n")
@@ -275,11 +288,13 @@ impl Reading {
                 .replace("^^", "^");
             fields.push(("label".to_owned(), Value::text(whole)));
         }
+
         let rest = property.rest();
         if rest != property.name || (known.is_none() && property.name.to_ascii_lowercase() != base)
         {
             fields.push((format!("{base}.property"), Value::text(rest)));
         }
+
         let number = self.numbers.entry(base).or_insert(0);
         loop {
             *number += 1;
@@ -287,6 +302,7 @@ impl Reading {
                 .iter()
                 .map(|(name, _)| number_within(name, *number))
                 .collect();
+
             // A property may itself be called `EMAIL_2` or `PHOTO_URL`, so the name may be taken.
             if names.iter().all(|name| !self.taken.contains(name)) {
                 self.taken.extend(names.iter().cloned());
@@ -481,6 +497,7 @@ fn moment_of(text: &str) -> Option<Moment> {
     if let Some(moment) = Moment::parse(text) {
         return Some(moment);
     }
+
     let (day, clock) = text.split_once('T')?;
     let date = Days::default().date(day, None)?;
     let digits = clock.get(..6)?;

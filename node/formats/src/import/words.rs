@@ -140,6 +140,7 @@ impl Way {
             other if other.len() > WORD_MAX_BYTES || has_digit(other) => return None,
             _ => {}
         }
+
         let plain = plain_name(cell, "")?;
         if WORDS.cells.out.contains(&plain) {
             Some(Self::Out)
@@ -283,9 +284,11 @@ pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'stat
             .filter_map(|part| Some((part, measure(part)?)))
             .find(|(_, measure)| is_currency(measure))
     });
+
     let Some((sign, currency)) = found else {
         return (plain.to_owned(), measured(plain).1);
     };
+
     let (before, behind) = title.rsplit_once(sign).unwrap_or((title, ""));
     let lower = before.to_lowercase();
     let joins = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "]
@@ -330,6 +333,7 @@ pub(super) fn month(word: &str) -> Option<u8> {
     if let Some((month, _)) = exact {
         return Some(month);
     }
+
     let begins = |names: &Vec<String>| names.iter().any(|name| name.starts_with(&plain));
     let mut found = (1..)
         .zip(&WORDS.dates.months)
@@ -363,6 +367,7 @@ mod tests {
             &cells.undone,
         ];
         let months = WORDS.dates.months.iter().flatten();
+
         for word in lists
             .into_iter()
             .flatten()

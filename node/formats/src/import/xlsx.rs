@@ -32,6 +32,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         if table.is_empty() {
             continue;
         }
+
         let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
         let read = |map| {
             super::read_encoded(
@@ -50,6 +51,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             // The map is about another sheet.
             sheet = read(None).or(sheet);
         }
+
         any_mapped |= is_mapped;
         match (sheet, &mut all) {
             (Ok(sheet), None) => {
@@ -70,6 +72,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             (Err(error), _) => left_out.push((table.len(), name, error)),
         }
     }
+
     // A sheet that merely might hold payments, such as a summary, does not block the others.
     let waits = |error: &ImportError| match error {
         ImportError::Unsure(table) => all.is_none() || !table.unsure.contains(&Topic::Kind),
@@ -84,6 +87,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     {
         return Err(error.clone());
     }
+
     let Some(mut all) = all else {
         let largest = left_out.into_iter().max_by_key(|(size, ..)| *size);
         return Err(largest.map_or(
@@ -93,9 +97,11 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             |(_, _, error)| error,
         ));
     };
+
     if all.records.len() > RECORDS_MAX {
         return Err(ImportError::TooManyRecords);
     }
+
     all.skipped
         .extend(left_out.into_iter().map(|(_, name, _)| Skipped {
             place: Position::Sheet(name),
@@ -129,6 +135,7 @@ fn table(
     let Ok(mut cells) = workbook.worksheet_cells_reader(name) else {
         return Ok(String::new());
     };
+
     let mut text = String::new();
     let mut row = 0;
     let mut column = 0;
@@ -141,6 +148,7 @@ fn table(
         if written.is_empty() {
             continue;
         }
+
         if next_column >= COLUMNS_MAX {
             return Err(ImportError::TooManyColumns {
                 columns: next_column + 1,
@@ -149,6 +157,7 @@ fn table(
         if (next_row, next_column) < (row, column) {
             return Err(DAMAGED);
         }
+
         if text.len() + (next_row - row) + 3 * COLUMNS_MAX + written.len() > room {
             return Err(ImportError::UnknownFormat {
                 looks_like: LooksLike::TooLarge,
@@ -158,6 +167,7 @@ fn table(
             text.extend([";".repeat(width - column), "\n".repeat(next_row - row)]);
             column = 0;
         }
+
         text.extend([";".repeat(next_column - column), written]);
         row = next_row;
         column = next_column;

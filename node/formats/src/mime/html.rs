@@ -51,6 +51,7 @@ pub(super) fn text(html: &str) -> String {
             "style" | "script" | "title" => after(after(open, &format!("</{name}")), ">"),
             _ => after(open, ">"),
         };
+
         match name.trim_end_matches('/') {
             "br" | "p" | "/p" | "div" | "tr" | "li" | "hr" | "blockquote" | "/h1" | "/h2"
             | "/h3" => text.push('\n'),
@@ -58,6 +59,7 @@ pub(super) fn text(html: &str) -> String {
             _ => {}
         }
     }
+
     text.push_str(&html[at..].replace(['\r', '\n'], " "));
     text.lines()
         .map(|line| unescaped(&line.split_whitespace().join(" ")))
@@ -85,6 +87,7 @@ fn entity(name: &str) -> Option<char> {
             .map(|digits| u32::from_str_radix(digits, 16));
         return char::from_u32(hexadecimal.unwrap_or_else(|| number.parse()).ok()?);
     }
+
     let accented = || {
         let (_, accent) = ACCENTS
             .iter()

@@ -80,6 +80,7 @@ impl<'j> Member<'j> {
         let Some(list) = self.get(name) else {
             return Ok(None);
         };
+
         let items = list
             .json
             .as_array()

@@ -37,6 +37,7 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     if once.or(monthly).or(kwh).is_none() {
         return Err(price.error(Fault::NoAmount));
     }
+
     let [once, monthly] = [once, monthly].map(|amount| amount.unwrap_or(Decimal::new(0, 0)));
     Ok(Price {
         currency,
@@ -64,6 +65,7 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     if days == Some(0) {
         return Err(rate.required("days")?.error(Fault::Days));
     }
+
     let hours = match (rate.get("hours"), rate.get("from").or(rate.get("to"))) {
         (Some(_), Some(_)) => return Err(rate.error(Fault::Hours)),
         (Some(hours), None) => {
@@ -78,6 +80,7 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
             to_minute: minute("to")?,
         },
     };
+
     Ok(Rate {
         hours,
         days: days.unwrap_or(Rate::EVERY_DAY),
@@ -96,11 +99,13 @@ pub(super) fn write(price: &Price) -> Json {
             }
             Hours::Meter => json!({ "hours": "meter" }),
         };
+
         if rate.days != Rate::EVERY_DAY {
             written["days"] = (1..=7_u8)
                 .filter(|day| rate.days & (1 << (day - 1)) != 0)
                 .collect();
         }
+
         written["kwh"] = rate.kwh.to_string().into();
         written
     };

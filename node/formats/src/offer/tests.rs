@@ -176,6 +176,7 @@ fn amounts_and_hours_have_one_written_form() {
         .to_string(),
         "-0.05 EUR"
     );
+
     for bad in [
         "620",
         "620,00 EUR",
@@ -187,11 +188,13 @@ fn amounts_and_hours_have_one_written_form() {
     ] {
         assert_eq!(Amount::parse(bad), None, "{bad}");
     }
+
     let ranges = HourRange::parse_all("22h - 24:00; 1H30–7:30").unwrap();
     assert_eq!(
         ranges.iter().map(HourRange::to_string).collect::<Vec<_>>(),
         ["22:00-00:00", "01:30-07:30"]
     );
+
     for bad in [
         "",
         "22:00",

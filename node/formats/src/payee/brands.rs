@@ -85,6 +85,7 @@ fn leading<'w>(
     let ends: Vec<usize> = (1..=words.len())
         .map(|count| words[..count].iter().map(String::len).sum())
         .collect();
+
     // No name shares more letters with the text than its neighbours in the list do.
     let place = list.partition_point(|alias| alias.key < letters);
     let shared = |alias: &Alias| {
@@ -95,6 +96,7 @@ fn leading<'w>(
             .take_while(|(one, other)| one == other)
             .count()
     };
+
     (1..=list[place.saturating_sub(1)..]
         .iter()
         .take(2)
@@ -108,6 +110,7 @@ fn leading<'w>(
             let tail = &words[last + 1..];
             let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
             let named = || from.iter().take_while(|alias| alias.key == head);
+
             // A name that is weak in one country is weak if the country is unknown.
             let is_doubted =
                 country.is_none() && named().any(|alias| alias.strength == Strength::Weak);
@@ -125,6 +128,7 @@ fn leading<'w>(
                 Some(Strength::Fair) => !is_other_trade(alias, tail),
                 Some(Strength::Strong) => true,
             };
+
             let exact = named().filter(|alias| {
                 fits(
                     alias,
@@ -135,6 +139,7 @@ fn leading<'w>(
                     },
                 )
             });
+
             let cut = from.iter().take_while(|alias| {
                 glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head)
             });
@@ -142,6 +147,7 @@ fn leading<'w>(
             if let Some(alias) = agreed(exact) {
                 return Some((alias, tail));
             }
+
             let alias = agreed(cut)?;
             // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
             (last == 0 || trades::leading(words).is_none()).then_some((alias, tail))
@@ -191,10 +197,12 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
     if alias.origin == Origin::Open && is_other_trade(alias, name) {
         return false;
     }
+
     while let Some(word) = tail.first() {
         let title = TAILS.get(word).copied();
         let own_trade =
             trades::leading(tail).filter(|(trade, _)| Some(*trade) == alias.brand.category);
+
         // One letter before a number belongs to it, as in `TARGET T-1234`.
         let is_number = |word: &String| word.starts_with(char::is_numeric);
         if is_number(word)
@@ -205,6 +213,7 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
         } else if let Some(length) = spelling::town_length(tail) {
             return !is_other_trade(alias, &tail[length..]);
         }
+
         tail = match own_trade {
             _ if title == Some("branch") => &tail[1..],
             // `Bäckerei Schmidt` is any baker of that name, so the open list gains nothing from a
@@ -239,6 +248,7 @@ fn after_trade(words: &[String], country: Option<Country>) -> Option<Brand> {
     let (trade, length) = trades::leading(words)?;
     let (alias, _) = leading(&LISTS.own, &words[length..], country)
         .filter(|(alias, _)| alias.strength != Strength::Weak)?;
+
     // The pharmacy in a supermarket's gallery is a business of its own, unlike its pumps.
     let is_fuel = trade == "transport" && TAILS.get(&words[0]) == Some(&trade);
     let is_its_own = alias.brand.category == Some(trade)

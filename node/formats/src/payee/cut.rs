@@ -107,6 +107,7 @@ impl Cut {
         if text.is_empty() {
             return Self::default();
         }
+
         let small = text.to_ascii_lowercase();
         // A German card label ends its place with `/DE`, which is also the French tag for the
         // sender.
@@ -130,6 +131,7 @@ impl Cut {
             let cut = Self::named(&words, &Lead::read(&words, both, country), both, is_exact);
             (cut.sort != Sort::Nothing).then_some(cut)
         };
+
         let cut = tagged(behind(&SHOP_TAGS), true)
             .map(|cut| Self {
                 is_shop: true,
@@ -143,6 +145,7 @@ impl Cut {
             })
             .or_else(|| tagged(behind(&["svwz+"]), false))
             .unwrap_or_else(|| Self::named(&words, &lead, both, is_exact));
+
         Self {
             means: means::combined(means, cut.means),
             ..cut
@@ -166,6 +169,7 @@ impl Cut {
             } else {
                 Sort::Cheque
             };
+
             return if is_fee {
                 Self::charge(Sort::Fee, all)
             } else {
@@ -175,6 +179,7 @@ impl Cut {
                 }
             };
         }
+
         // In `LOYER SCI LES TILLEULS`, the name follows what was paid.
         if let Some((length, _)) = phrase(words, Class::Charge)
             && !begins(words, Class::Fee)
@@ -188,10 +193,12 @@ impl Cut {
         {
             words = &words[length..];
         }
+
         let cut = Self::name(words, lead, means, is_exact);
         let Some(processor) = lead.processor.clone().map(|place| &all[place]) else {
             return cut;
         };
+
         // Without a star, a word such as `Europe` goes on with the processor's own name.
         let is_own = words
             .first()
@@ -203,6 +210,7 @@ impl Cut {
                 ..cut
             };
         }
+
         let name = written(processor);
         Self {
             sort: Sort::Processor,
@@ -217,6 +225,7 @@ impl Cut {
         let Some(first) = words.first() else {
             return Self::default();
         };
+
         let address = Address::find(words, lead.country);
         let is_american = address.as_ref().is_some_and(|address| address.is_american);
         let country = if is_american {
@@ -240,6 +249,7 @@ impl Cut {
             || after.iter().take(2).any(|word| word.is(Class::Form))
             || has(&name, Class::Firm)
             || name.iter().any(Word::is_domain);
+
         // Few people collect by direct debit, so there it takes a title to make a name a person's.
         let may_be_person =
             means != Some(Means::DirectDebit) || (is_exact && first.is(Class::Title));
@@ -263,6 +273,7 @@ impl Cut {
             &name
         };
         let is_fee = || has(says_fee, Class::Fee) || trades::of_purpose(&text) == Some("bank");
+
         let is_bank_fee = || {
             (!is_card || name.last().is_some_and(|last| last.is(Class::Fee)))
                 && is_fee()
@@ -309,6 +320,7 @@ impl Cut {
                 && (doubt::is_named_later(before_address, name.len(), country)
                     || (!has_shape && doubt::may_be_notice(&name, after)));
         let means = is_slashed.then_some(Means::Card);
+
         Self {
             sort,
             name: text,
@@ -396,6 +408,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
         let is_open = name.last().is_some_and(is_small);
         let is_tag =
             word.is(Class::Tag) && words.get(at + 1).is_some_and(|next| next.gap == Gap::Colon);
+
         // A gap ends neither `THE  OLD BELL` nor `Vogt, Lena`.
         let goes_on =
             at == 1 && (is_open || (!is_card && words.len() == 2 && word.is(Class::Given)));
@@ -407,6 +420,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
             || is_purpose
             || begins(&words[at..], Class::Form)
             || word.is_domain();
+
         // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
         let is_of_shop =
             |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !next.is_banks();
@@ -417,6 +431,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
         if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || is_end {
             break;
         }
+
         // A short number belongs to `Le 17` and to `Pharmacie du 8 Mai`.
         let goes_on = |last: &Word<'_>| {
             (is_open || last.key.len() == 1) && !matches!(last.key.as_str(), "on" | "at")
@@ -431,6 +446,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
         }
         name.push(word.clone());
     }
+
     trim(&mut name);
     // The town stays in `Café de Paris` and in `Pharmacie Lyon`, which would name any café or
     // chemist without it.
@@ -444,6 +460,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
             name.truncate(name.len() - length);
         }
     }
+
     name.truncate(WORDS_MAX);
     trim(&mut name);
     name
@@ -509,6 +526,7 @@ fn person<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]
         _ if title > 0 => 2,
         _ => return None,
     };
+
     let words = if is_exact {
         name
     } else {
@@ -540,6 +558,7 @@ fn written(name: &[Word<'_>]) -> String {
         if is_short || !has_vowel || !word.is_in_capitals() {
             return text.to_owned();
         }
+
         let (article, rest) = text.split_at(if text.get(1..2) == Some("'") && text.len() > 3 {
             2
         } else {

@@ -22,6 +22,7 @@ pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<
     let words = &words[..words.len().min(REACH)];
     let (name, after) = words.split_at(length.min(words.len()));
     let [first, ..] = name else { return false };
+
     let is_name =
         |word: &Word<'_>| word.key.len() > CODE_MAX && !word.is_code() && !word.is_banks();
     let is_short = name.len() == 1 && first.key.len() <= CODE_MAX;
@@ -31,6 +32,7 @@ pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<
         .windows(2)
         .skip(1)
         .any(|two| two[0].is(Class::Processor) && two[1].gap == Gap::Star);
+
     // A brand further on may be a street or a shopping centre, so it counts only behind a single
     // word.
     let second = words
@@ -51,6 +53,7 @@ pub(super) fn may_be_notice(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
     let Some(first) = name.first() else {
         return false;
     };
+
     let next = after.iter().find(|word| !word.is(Class::Small));
     let is_product = matches!(
         trades::of_purpose(first.text),

@@ -93,6 +93,7 @@ impl<'t> Texts<'t> {
             .and_then(|code| code.parse().ok())
             .filter(|code| *code > 0);
         let card = first(&CARD_FIELDS).map(|_| Means::Card);
+
         Self {
             counterparty: field("counterparty"),
             ultimate: first(&ULTIMATE_FIELDS).unwrap_or_default(),
@@ -128,9 +129,11 @@ impl<'t> Texts<'t> {
                 .for_each(|word| write_masked(word, pattern));
             pattern.push(u8::MAX);
         }
+
         for text in self.types.iter().skip(1).chain([&self.heading]) {
             pattern.extend(text.bytes().chain([u8::MAX]));
         }
+
         pattern.extend(self.code.unwrap_or(0).to_le_bytes());
         let shown = self.shown.map(|means| means as u8);
         let country = self.country.map(|country| country as u8);
@@ -189,6 +192,7 @@ impl Guess {
             description = booking_text;
             types = others;
         }
+
         let types = types.join(" ");
         let type_words = split(&types);
         let contactless = types.contains(")))").then_some(Means::Card);
@@ -204,6 +208,7 @@ impl Guess {
         {
             first = ultimate;
         }
+
         // The terminal's name for a shop may tell the trade that the name of its account lacks.
         let at_terminal = second
             .is_shop
@@ -213,6 +218,7 @@ impl Guess {
         cut.sort = sort_by_type(&cut, &type_words);
         let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
         let whole = [&types, texts.counterparty, description].join(" ");
+
         // American Express writes a number and the shop's trade as the memo.
         let trade = description
             .split_once("  ")
@@ -223,6 +229,7 @@ impl Guess {
         if cut.sort == Sort::Name && told == Some(Means::Card) {
             guessed = guessed.or(at_terminal);
         }
+
         let is_sent = is_transfer || cut.sort == Sort::Person;
         let fallback = if is_sent && !cut.is_firm {
             category::TRANSFERS
@@ -237,12 +244,14 @@ impl Guess {
         } else {
             kind(&cut, told, is_field, texts.has_account)
         };
+
         let payee = payee_kind
             .map(|kind| {
                 let name = match cut.brand {
                     Some(brand) if kind == Kind::Company => brand.name.to_owned(),
                     _ => cut.name,
                 };
+
                 // A stranger may have chosen the name, which goes into links and titles.
                 let name = crate::text::plain(&name);
                 Payee {
@@ -253,6 +262,7 @@ impl Guess {
                 }
             })
             .filter(|payee| !payee.name.is_empty());
+
         let means = payee
             .as_ref()
             .and_then(|payee| Means::refined(told, texts, payee));
@@ -282,6 +292,7 @@ fn both(
     let first = Cut::of(counterparty, typed, country, true);
     let second = Cut::of(description, combined(typed, first.means), country, false);
     let means = combined(typed, second.means);
+
     match first.sort {
         Sort::Name | Sort::Person if means != typed && first.means.is_none() => {
             (Cut::of(counterparty, means, country, true), second)
@@ -321,6 +332,7 @@ fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
         }
         _ => is_shop_behind(&first, &second),
     };
+
     if is_second {
         (second, false)
     } else {
@@ -388,6 +400,7 @@ fn kind(cut: &Cut, told: Option<Means>, is_field: bool, has_account: bool) -> Op
         None if cut.name.split(' ').count() == 2 && (has_account || !cut.is_printed) => has_trade(),
         None => is_field || cut.is_printed || has_trade(),
     };
+
     match cut.sort {
         Sort::Nothing | Sort::Cash | Sort::Cheque => None,
         Sort::Fee | Sort::Charge => Some(Kind::Charge),

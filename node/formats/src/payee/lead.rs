@@ -63,6 +63,7 @@ impl Lead {
             }
             lead.length += skipped;
         }
+
         lead.has_french_card = words
             .iter()
             .take(lead.length)
@@ -82,6 +83,7 @@ impl Lead {
         if let Some(length) = town_between_commas(before, words) {
             return length;
         }
+
         let processor = phrase(words, Class::Processor).map(|(length, _)| length);
         if let Some((length, entry)) = phrase(words, SKIPPED)
             && processor.is_none()
@@ -95,6 +97,7 @@ impl Lead {
         if processor.is_none() && self.is_unknown_code(words) {
             return 1;
         }
+
         // Some files have a space where the star was.
         let star = if word.key.len() == 2 && word.is(Class::StarProcessor) {
             Gap::Wide
@@ -102,6 +105,7 @@ impl Lead {
             Gap::Star
         };
         let has_star = next.is_some_and(|next| next.gap == Gap::Star || next.gap == star);
+
         // Many small processors put two or three letters and a star before the shop.
         let is_short = || {
             word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word)
@@ -113,11 +117,13 @@ impl Lead {
             self.is_wallet = matches!(word.key.as_str(), "paypal" | "venmo" | "cash");
             return length;
         }
+
         let Some(last) = before.last() else {
             self.has_form = word.is(Class::FirstForm) && next.is_some();
             self.means = (word.text == "To" && !self.is_known_card).then_some(Means::Transfer);
             return usize::from(self.has_form || self.means.is_some() || word.key.is_empty());
         };
+
         self.has_form |= word.is(Class::FirstForm);
         // After a card's words, `A`, `DE` and `CHEZ` begin a French shop's name.
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
@@ -128,6 +134,7 @@ impl Lead {
             && (word.key != "a" || self.country == Some(Country::France));
         let is_of_date = (word.is(Class::BeforeDate) && next.is_some_and(|next| next.digits > 2))
             || (last.is_code() && word.is(Class::Month));
+
         // NatWest writes `C`, `D` or `CD` between the date and the name.
         let is_letter = last.is_code()
             && word.key.len() <= 2
@@ -165,6 +172,7 @@ impl Lead {
         if self.processor.is_none() && (self.means.is_none() || means == Some(Means::Rent)) {
             self.means = means;
         }
+
         self.country = entry.country.or(self.country);
         self.is_cash |= entry.is(Class::Cash);
         self.is_cheque |= entry.is(Class::Cheque);
@@ -197,6 +205,7 @@ impl Lead {
         if word.key.len() != 3 || !word.is_in_capitals() || !number.is_code() {
             return false;
         }
+
         let is_card = number.digits == 2 && number.rest.get(2..4) == Some(", ");
         let name = rest
             .iter()

@@ -73,6 +73,7 @@ impl Means {
             return (told != Some(Self::Card) && has(&whole, &PHRASES.salary))
                 .then_some(Self::Salary);
         }
+
         // The wallet knows the account, but the shop behind it does not.
         let is_behind_wallet = has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
         Some(match told {

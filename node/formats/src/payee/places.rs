@@ -52,6 +52,7 @@ pub(super) fn before_column(label: &str) -> &str {
         .and_then(|card| Some(card + label[card..].find(' ')? + 1))
         .unwrap_or(0);
     let is_code = |rest: &str| matches!(rest.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b' ', ..]);
+
     // American Express gives it 20.
     let is_glued = |(name, town): &(&str, &str)| {
         !name.ends_with(' ') && town.len() >= 6 && brands::is_town(town)
@@ -85,6 +86,7 @@ impl Address {
             if !is_last || word.text.contains('.') {
                 return None;
             }
+
             if !word.is([Class::State, Class::Country]) {
                 return if may_be_american {
                     Self::glued(before, word)
@@ -92,6 +94,7 @@ impl Address {
                     None
                 };
             }
+
             let is_known = known_at_end(before).is_some();
             // These are also a word, or the end of a name that was cut short.
             let is_ambiguous = matches!(
@@ -121,6 +124,7 @@ impl Address {
         if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).is(Class::State) {
             return None;
         }
+
         let first = before.len().saturating_sub(2).max(1);
         let start = (first..=before.len()).find(|at| {
             let town = format!("{} {end}", joined(&before[*at..]));
@@ -158,6 +162,7 @@ pub(super) fn at_start(words: &[Word<'_>]) -> usize {
             .is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX)
     };
     let mut length = known.unwrap_or(1 + usize::from(is(0, Class::TownStart)));
+
     // After a known town, an article begins the shop's name.
     if fits(length + 1)
         && (is(length, Class::TownLink) || (known.is_none() && is(length, Class::TownArticle)))
@@ -168,6 +173,7 @@ pub(super) fn at_start(words: &[Word<'_>]) -> usize {
             usize::from(!is(length, Class::TownStart))
         };
     }
+
     let first = known.unwrap_or(1);
     let before_brand = (first..=TOWN_WORDS_MAX)
         .take_while(|at| *at == first || fits(*at))

@@ -37,6 +37,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
         }
         last = letter;
     };
+
     for letter in text.chars().take(CHARACTERS_MAX) {
         match letter {
             _ if letter.is_ascii() => add(letter.to_ascii_lowercase()),
@@ -49,6 +50,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
                 .for_each(&mut add),
         }
     }
+
     for word in words
         .iter_mut()
         .filter(|word| matches!(word.as_str(), "and" | "et" | "und"))

@@ -15,6 +15,7 @@ fn check(lines: &str) {
             types: vec![typed],
             ..Texts::default()
         });
+
         let name = |payee: Payee| {
             format!(
                 "{}{}",

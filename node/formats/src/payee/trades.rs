@@ -133,6 +133,7 @@ impl Keywords {
                 at += town.max(1);
                 continue;
             };
+
             // An article may stand between, as in `rue de la Poste`.
             let follows = |list: &[&str], reach: usize| {
                 (at.saturating_sub(reach)..at).any(|at| is_in(list, at))
@@ -165,6 +166,7 @@ impl Keywords {
                 .or(phrase);
             key.push(' ');
         }
+
         phrase.or_else(|| {
             let word = words.first()?;
             let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());

@@ -181,6 +181,7 @@ impl<'t> Word<'t> {
                 Class::Standing,
                 Class::Generic,
             ];
+
             if parts.iter().all(|part| part.is(banks))
                 || parts.iter().all(|part| part.is(Class::Given))
             {
@@ -191,6 +192,7 @@ impl<'t> Word<'t> {
                 };
             }
         }
+
         Self {
             text,
             rest,
@@ -294,11 +296,13 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
         let text = &label[start..at];
         let next = at + letter.len_utf8();
         let found = gap(letter, text, label.get(next..).unwrap_or_default());
+
         // A number sign begins a word of its own.
         let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space))
         else {
             continue;
         };
+
         if text.contains(char::is_alphanumeric) || matches!(text, "&" | "+") {
             words.push(Word::new(
                 text,
@@ -309,6 +313,7 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
         } else {
             before = before.max(Some(found)).max(Some(Gap::Wide));
         }
+
         start = if letter == '#' { at } else { next };
         if words.len() == WORDS_MAX {
             break;

@@ -53,15 +53,18 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
     if is_report && has(&media, "disposition-notification|feedback-report") {
         return Some(Delivery::Other);
     }
+
     let names_failed = !header("x-failed-recipients").is_empty();
     let is_daemon = has(&header("from"), DAEMONS);
     let has_subject = has(&subject, FAILURE_SUBJECTS);
+
     // A clerk may forward a bounce, or write about one. A notice of absence has no return path
     // either.
     let says_so = has_subject || text.contains("Could not be delivered to");
     if !(is_report || names_failed || is_daemon || (says_so && header("return-path") == "<>")) {
         return None;
     }
+
     let status = mail
         .parts
         .iter()
@@ -72,6 +75,7 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
     if let Some(delivery) = action(&String::from_utf8_lossy(&status)).or_else(|| action(raw)) {
         return Some(delivery);
     }
+
     let prose = if text.trim().is_empty() { raw } else { text };
     let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)]
         .split_whitespace()

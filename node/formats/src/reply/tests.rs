@@ -61,6 +61,7 @@ fn a_failure_a_delay_a_receipt_and_a_person_are_told_apart() {
             None,
         ),
     ];
+
     for (mail, delivery) in cases {
         assert_eq!(contents(&mail).delivery, delivery, "{mail}");
     }

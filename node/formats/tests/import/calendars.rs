@@ -150,6 +150,7 @@ fn the_newer_version_of_an_event_wins_in_any_order() {
             );
         }
     }
+
     let moved = calendar(
         &[
             "UID:a|SUMMARY:Choir|LOCATION:Hall",
@@ -176,6 +177,7 @@ fn an_exception_is_no_version_and_a_shared_uid_loses_no_event() {
         "",
     );
     assert_eq!((series.records.len(), reasons(&series)), (2, vec![]));
+
     let bins = calendar(&["UID:1|SUMMARY:Glass", "UID:1|SUMMARY:Paper"], "");
     assert_eq!(rows(&bins, "title"), ["Glass", "Paper"]);
     assert!(
@@ -220,6 +222,7 @@ fn the_newer_version_of_a_card_wins_in_any_order() {
             .len(),
         2
     );
+
     let family = ["Ana", "Bo", "Cy", "Di"]
         .iter()
         .zip(1..)

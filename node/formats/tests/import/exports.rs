@@ -204,6 +204,7 @@ fn payments_without_a_day_and_balances_that_do_not_add_up_are_named() {
             "{sample}"
         );
     }
+
     let statement = |closing| {
         read(format!(
             ":25:1\n:60F:C251231EUR10,\n:61:2601021231RC4,NTRF\n:62F:C260102EUR{closing},\n"

@@ -114,6 +114,7 @@ fn rewritten(bytes: &[u8], seed: usize) -> Vec<u8> {
         .delimiter(separators[seed % 3])
         .terminator(terminator)
         .from_writer(Vec::new());
+
     for row in std::iter::once(&header).chain(&order) {
         writer
             .write_record(
@@ -123,6 +124,7 @@ fn rewritten(bytes: &[u8], seed: usize) -> Vec<u8> {
             )
             .unwrap();
     }
+
     let plain = writer.into_inner().unwrap();
     let text = String::from_utf8(plain).unwrap();
     let (latin, _, lossy) = encoding_rs::WINDOWS_1252.encode(&text);
@@ -147,6 +149,7 @@ pub fn is_the_same_when_rewritten(name: &str, original: &[u8], word: &str) {
             (record.record.to_string(), (record.identity.given, fields))
         };
         let imported = read_as_written(bytes, Hints::of("x.csv", None, Some(&kind(word))));
+
         imported
             .unwrap_or_else(|why| panic!("{told}: {why:?}"))
             .records
@@ -155,6 +158,7 @@ pub fn is_the_same_when_rewritten(name: &str, original: &[u8], word: &str) {
             .collect()
     };
     let expected = records(original, name);
+
     for seed in 1..=50 {
         let told = format!("{name}, {seed}");
         assert_eq!(

@@ -128,6 +128,7 @@ fn shared_samples_hold_what_an_independent_reader_found() {
         let Some(count) = counted.and_then(|(_, word)| found[word].as_u64()) else {
             continue;
         };
+
         let read = samples.read(name);
         // The other reader also counts payments that are not booked yet, and opening balances in
         // QIF.
@@ -147,12 +148,14 @@ fn shared_samples_hold_what_an_independent_reader_found() {
             ));
             continue;
         }
+
         let Ok(imported) = read else {
             continue;
         };
         if left_out > 0 {
             continue;
         }
+
         for pair in found["values"].as_array().into_iter().flatten() {
             let key = pair[0].as_str().unwrap();
             let numbered = key
@@ -169,6 +172,7 @@ fn shared_samples_hold_what_an_independent_reader_found() {
             let Some(theirs) = pair[1].as_str() else {
                 continue;
             };
+
             let ours = rows(&imported, field).swap_remove(at);
             compared += 1;
             if ours.trim() != theirs.trim()
@@ -199,6 +203,7 @@ fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
             "{name}"
         );
     }
+
     for (name, first) in [
         ("camt053/camt053.v8.xml", "2014-12-31|EUR"),
         ("csv/gls-latin1-de.csv", "2017-10-10|EUR"),
@@ -223,6 +228,7 @@ fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
             "{name}"
         );
     }
+
     let readings = samples.read("espi/test_usage_data_01.xml").unwrap();
     assert_eq!(
         rows(&readings, "to amount unit cost")[0],
@@ -270,6 +276,7 @@ fn shared_samples_that_are_damaged_are_named_by_line() {
             .any(|skip| skip.place == Position::Line(*line))),
         "{skipped:?}"
     );
+
     let remarks = samples.read("csv/quotes-csv85.csv").unwrap();
     assert_eq!(
         remarks.records.len() + remarks.skipped.len(),
@@ -277,6 +284,7 @@ fn shared_samples_that_are_damaged_are_named_by_line() {
         "{:?}",
         remarks.skipped
     );
+
     for name in ["csv/latin1-tab.csv", "csv/broken-quotes-141.csv"] {
         assert!(
             matches!(
@@ -286,6 +294,7 @@ fn shared_samples_that_are_damaged_are_named_by_line() {
             "{name}"
         );
     }
+
     for (name, count) in [
         ("ofx/broken-date-missing.ofx", 3),
         ("camt053/broken-camt053.v2.wrong.xml", 0),
@@ -311,6 +320,7 @@ fn shared_samples_of_statements_may_be_rewritten_or_cut_off() {
             is_the_same_when_rewritten(name, &samples.bytes(name), "transaction");
         }
     }
+
     for name in [
         "ofx/bank_medium.ofx",
         "qif/uk-dmy.qif",

@@ -51,6 +51,7 @@ fn nothing_of_a_sample_is_skipped_and_a_second_reading_is_the_same() {
         })
         .collect();
     assert_eq!(counts, [1, 1, 1, 1, 2, 1, 1, 3, 1, 1, 1, 3, 2, 1, 1]);
+
     let files = ["vcard", "json"].map(|folder| {
         let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
             .join("../../tests/samples")
@@ -76,6 +77,7 @@ fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
         (Format::VCard, "UTF-8")
     );
     assert_eq!(paths(&imported), ["contact/maëlle-quillon"]);
+
     holds(
         &imported.records[0],
         &[
@@ -104,6 +106,7 @@ fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
     );
     let old = read("vcard/v21-windows-1252.vcf", "contact");
     assert_eq!(old.notes.encoding, "windows-1252");
+
     holds(
         &old.records[0],
         &[

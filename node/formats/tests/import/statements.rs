@@ -79,6 +79,7 @@ fn debits_are_money_out_where_none_has_a_minus() {
         );
         assert_eq!(reasons(&unsigned), [Reason::UnsignedDebits {}]);
     }
+
     let refund = ofx(&["<TRNTYPE>DEBIT<TRNAMT>4", "<TRNTYPE>POS<TRNAMT>-20"]);
     assert_eq!(
         (rows(&refund, "amount").join(" "), reasons(&refund)),
@@ -212,6 +213,7 @@ fn the_name_is_found_in_each_structure_of_a_banks_text() {
         ["transaction/2026-03-16-26d894921ba5"],
         "homes know this payment by its whole text"
     );
+
     for (text, expected) in [
         (
             "/TRTP/SEPA INCASSO/NAME/Jansen h/o Fi\nets/MARF/M-7/REMI/Huur 3/2026/IBAN/NL02",
@@ -271,6 +273,7 @@ fn an_opening_balance_is_no_payment() {
         (rows(&card, "amount counterparty").join(" "), reasons(&card)),
         ("-31|Oak Books".into(), vec![Reason::Balance {}])
     );
+
     let named = read(
         "!Account\nNGiro\n^\n!Type:Bank\nD3/14'26\nT900\nPStart\nL[Giro]\n^\nD3/15'26\nT-50\nL[Savings]/Home\n^\n",
     );
@@ -303,6 +306,7 @@ fn a_reading_counts_for_the_step_of_its_meter() {
         (reasons(&between), &between.skipped[0].place),
         (vec![Reason::BetweenReadings {}], &Position::Line(4))
     );
+
     for (times, expected) in [
         ("10:00 09:45 09:30 09:00", "0.5 0.5 0.5"),
         ("10:00 09:45 09:30 09:15 09:00", "0.25 0.25 0.25 0.25 0.25"),

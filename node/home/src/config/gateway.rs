@@ -32,12 +32,14 @@ impl GatewaySettings {
         let Some(mut gateway) = found else {
             return Ok(());
         };
+
         let lacks_a_file = gateway
             .tls_cert
             .iter()
             .chain(&gateway.tls_key)
             .any(|file| !home.join(file).exists());
         let off = gateway.address.take_if(|_| lacks_a_file);
+
         // A line break would end the comment.
         let off = off.filter(|address| !address.contains(char::is_control));
         let off = off
@@ -96,11 +98,13 @@ mod tests {
                     fs::write(home.join(file), "").unwrap();
                 }
             }
+
             GatewaySettings::restore(home, &before.to_text()).unwrap();
             assert_eq!(
                 Settings::load(home).unwrap().gateway.address.is_some(),
                 has_files
             );
+
             let text = fs::read_to_string(home.join(FILE)).unwrap();
             fs::write(home.join(FILE), text.replace("# address", "address")).unwrap();
             assert_eq!(Settings::load(home).unwrap().gateway, before);

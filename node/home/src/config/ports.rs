@@ -58,10 +58,12 @@ impl Ports {
         else {
             return address.to_owned();
         };
+
         let host = &address[..address.len() - end.len()];
         if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{first}")).is_none() {
             return address.to_owned();
         }
+
         let of_others = self
             .0
             .iter()
@@ -92,6 +94,7 @@ fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
     let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else {
         return None;
     };
+
     let ip = ip
         .parse::<IpAddr>()
         .ok()
@@ -122,6 +125,7 @@ mod tests {
         ports.save(home.path()).unwrap();
         let mut again = Ports::load(home.path());
         assert_eq!(again.choose(address), first);
+
         let port: u16 = first.rsplit('/').next().unwrap().parse().unwrap();
         let _taken = TcpListener::bind(("127.0.0.1", port)).unwrap();
         let other = again.choose(address);
@@ -146,6 +150,7 @@ mod tests {
             ports.keep("/ip6/::/udp/0/quic-v1", 23_456),
             "/ip6/::/udp/23456/quic-v1"
         );
+
         for other in [
             "/ip4/127.0.0.1/tcp/4001",
             "/dns/x/tcp/0",

@@ -78,6 +78,7 @@ fn begun_in(dir: &Path, database: &Database) -> Result<Option<u8>, Failure> {
     let Some(PostgresSettings { shard, .. }) = store.postgres else {
         return Ok(None);
     };
+
     // A shard that has had a writer is no new one, even if this directory was about to join it.
     let is_left =
         seizing::row(database, shard)?.is_some_and(|row| row.notice == Default::default());

@@ -65,6 +65,7 @@ impl Move {
         if Settings::load(dir)?.kind != KindWord::Vendor {
             return Err(NodeRefusal::MoveOfPerson {}.into());
         }
+
         let (target, secret) = read(&to.url_file, &to.secret_file)?;
         let database = match Database::open(target, secret) {
             Err(DatabaseError::NoStore) => None,
@@ -77,6 +78,7 @@ impl Move {
             .map(|database| seizing::row(database, 0))
             .transpose()?
             .flatten();
+
         // A home that names a database may have been served from it, so its own copy goes nowhere
         // else.
         if settings
@@ -90,9 +92,11 @@ impl Move {
             }
             .into());
         }
+
         if let (Some(database), Some(_)) = (&database, &row) {
             confirm_own(database, 0, &settings.node)?;
         }
+
         let is_filled = row.is_some_and(|row| row.state != State::Filling);
         let filled = if is_filled { database } else { None };
         let switch = match (&settings.store.postgres, &filled) {
@@ -122,6 +126,7 @@ impl Move {
             None => self.fill(key)?,
         };
         let dir = self.home.dir();
+
         // The vault goes first, since the rows are useless without it.
         let vault = dir.join(vault_file::FILE);
         let own: [PathBuf; 4] = [

@@ -44,6 +44,7 @@ impl Unserved {
             .ok_or(NodeRefusal::NotMoved {})?;
         let database = open(postgres)?;
         let number = postgres.shard;
+
         // This comes before the look, which would stop another company's shards.
         confirm_own(&database, number, &settings.node)?;
         let home = Home::open(dir)?;
@@ -62,6 +63,7 @@ impl Unserved {
             State::Ready => confirm_still(&database, &row)?,
             State::WentBack | State::Restoring => {}
         }
+
         Ok(Self {
             shard,
             row,
@@ -90,6 +92,7 @@ impl Unserved {
         if !self.is_noticed() {
             database.declare_went_back(&self.row)?;
         }
+
         let rows = database.shards()?;
         let (own, others): (Vec<_>, Vec<_>) =
             rows.iter().partition(|row| row.shard == self.number());
@@ -99,6 +102,7 @@ impl Unserved {
             }
             .into());
         }
+
         seizing::prepare(shard, is_back, |vault| {
             let vault = open_vault(vault)?;
             let now = Clock::start().now();
@@ -107,16 +111,19 @@ impl Unserved {
             step_by_step(&mut store, |view, after| {
                 incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
             })?;
+
             // The mirror may have gone back with this database, and must drop what was taken back
             // without a review. The approval is refused if there is no mirror.
             let mut tx = Tx::new(&store, &vault, rng, now);
             if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
                 return Err(fault.into());
             }
+
             let (writes, _) = tx.finish();
             store.commit(&writes)?;
             Ok(())
         })?;
+
         Ok(others
             .into_iter()
             .filter(|row| is_back(row) || !self.is_noticed())

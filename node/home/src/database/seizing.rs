@@ -52,6 +52,7 @@ pub(super) fn prepare<T>(
         }
         Err(NodeRefusal::ShardContested {}.into())
     };
+
     let outcome = prepared().map_err(|failure| match shard.ended() {
         Some(Ended::Fenced | Ended::WentBack) => NodeRefusal::ShardContested {}.into(),
         Some(Ended::Stopped) => NodeRefusal::DatabaseBrokeOff {}.into(),

@@ -45,6 +45,7 @@ fn examine_database(
         State::Ready => row.position < marks[usize::from(row.shard)],
         State::Filling => false,
     };
+
     let own = || {
         let row = rows
             .iter()
@@ -64,6 +65,7 @@ fn examine_database(
     };
     let own = own().unwrap_or_else(|failure| Check::failed("shard", failure));
     let (back, rest): (Vec<_>, Vec<_>) = rows.iter().cloned().partition(went_back);
+
     let listed = |id, rows: Vec<ShardRow>| {
         let numbers = rows.iter().map(|row| row.shard).join(", ");
         let check = Check::bad("shards", id)
@@ -82,6 +84,7 @@ fn examine_database(
     if all.is_empty() && own.ok {
         all.push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
     }
+
     Ok([
         vec![
             Check::ok("postgres", "doctor-postgres-ok"),

@@ -106,6 +106,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         if std::mem::replace(&mut self.is_spent, true) {
             return Err(Error::Unreachable);
         }
+
         self.tag = self.tag.wrapping_add(1);
         self.left_bytes = self.command_max_bytes;
         self.has_skipped = false;
@@ -164,6 +165,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             if count == 0 {
                 return Err(Error::Unreachable);
             }
+
             self.left_bytes = self
                 .left_bytes
                 .checked_sub(count)
@@ -177,6 +179,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
                 tail.extend_from_slice(&arrived[count.saturating_sub(TAIL_BYTES)..count]);
                 tail.drain(..tail.len().saturating_sub(TAIL_BYTES));
             }
+
             self.stream.consume(count);
             if tail.ends_with(b"\n") {
                 let Some(announced) = literal(&std::mem::take(&mut tail)) else {

@@ -92,6 +92,7 @@ impl Folder {
                 .copied()
                 .map(u16::from_be_bytes)
                 .collect();
+
             Some(
                 if encoded.is_empty() {
                     "&".to_owned()
@@ -115,6 +116,7 @@ pub fn listed(response: &[u8]) -> Option<Folder> {
     let [word, Value::List(attributes), _, name, ..] = &values[..] else {
         return None;
     };
+
     let has = |attribute| attributes.iter().any(|one| one.is(attribute));
     let name = str::from_utf8(name.bytes()?).ok()?;
     let is_usable = name.len() <= NAME_MAX_BYTES && !name.contains(char::is_control);
@@ -145,6 +147,7 @@ pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
             folder.role = usual;
         }
     }
+
     folders.sort_by_key(|folder| folder.role != Role::Inbox);
     folders
 }
@@ -164,6 +167,7 @@ mod tests {
             r#"LIST () "/" "R&-D \"x\"""#,
             r#"LIST () "/" inbox"#,
         ];
+
         let folders = with_roles(
             lines
                 .iter()

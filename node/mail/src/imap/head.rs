@@ -83,6 +83,7 @@ mod tests {
             (9, Some(1_769_990_400), 900, &b"A: )\r\n"[..])
         );
         assert!(head.may_have_files);
+
         for (part, expected) in [
             (
                 r#"("image" "png" ("name" "logo") NIL NIL "base64" 8)"#,

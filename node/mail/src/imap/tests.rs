@@ -86,6 +86,7 @@ async fn no_password_goes_to_a_server_that_does_without_tls() {
             )
             .await
         };
+
         let client = async {
             let is_imap = greeting.starts_with('*');
             if is_imap {
@@ -114,6 +115,7 @@ async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
         server.await.unwrap()[1..],
         [r#"a2 LOGIN "a\"na" {8}"#, "zibeline"]
     );
+
     for (offers, answer, expected) in [
         (
             "AUTH=PLAIN",
@@ -146,6 +148,7 @@ async fn a_mail_with_a_monstrous_structure_comes_without_parts_and_hides_no_othe
         leaf.replace("pdf", &"x".repeat(RESPONSE_MAX_BYTES))
     );
     let many = format!("BODYSTRUCTURE ({} \"mixed\")", leaf.repeat(150));
+
     let first = [
         fetched(1, &deep),
         fetched(2, &long),
@@ -154,6 +157,7 @@ async fn a_mail_with_a_monstrous_structure_comes_without_parts_and_hides_no_othe
         "TAG OK".into(),
     ]
     .concat();
+
     let (mut imap, server) = scripted(&[
         &first,
         &[fetched(1, ""), fetched(2, ""), "TAG OK".into()].concat(),
@@ -184,6 +188,7 @@ async fn a_flood_or_a_false_length_ends_the_connection() {
     ] {
         assert_eq!(scripted(&[answer]).0.mail(1, 100).await, Err(expected));
     }
+
     let (mut imap, _) = scripted(&["what?", "* SEARCH 1\r\nTAG OK"]);
     assert_eq!(
         (imap.uids_after(0).await, imap.uids_after(0).await),

@@ -293,6 +293,7 @@ impl Driver {
                 let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else {
                     return;
                 };
+
                 let asker = asker.clone();
                 let store = self.context.store.clone();
                 let carried = Carried {

@@ -101,6 +101,7 @@ impl Intake {
                 }
             }
         }
+
         let vouched = self.of_their_origins(checked, &mut verdicts).await?;
         let unproven = self.store(vouched, &mut verdicts).await?;
         let claims = unproven
@@ -113,6 +114,7 @@ impl Intake {
             // The task goes on after the wait, so that a slow site's yes is there for the next try.
             let _ = timeout(LINK_CHECK_WAIT, tokio::spawn(join_all(fetches))).await;
         }
+
         self.store(unproven, &mut verdicts).await?;
         let stored = hashes
             .iter()
@@ -129,6 +131,7 @@ impl Intake {
         })?;
         let entry = notice.checked().ok_or(Verdict::Invalid)?;
         let config = &self.context.config;
+
         // Nobody can tell us what was posted here.
         let is_wanted = notice.statement.origin != config.url && config.carried.has(&entry.board);
         if is_wanted {
@@ -175,6 +178,7 @@ impl Intake {
             Err(Refusal::Banned) => return Ok(Some(Verdict::Dropped)),
             known => known?,
         };
+
         if known.key != key || !known.is_fresh {
             let named_by = if known.is_linked {
                 NamedBy::Us { proxy: None }
@@ -190,6 +194,7 @@ impl Intake {
             let fetch = async move {
                 introduce(&context, access, via).await;
             };
+
             let fetch = self.keys.start(
                 (origin.clone(), origin.host()),
                 (),
@@ -201,6 +206,7 @@ impl Intake {
                 known = look().await?;
             }
         }
+
         // Another key is no proof of a lie, since a market that lost its disk has a new one.
         let is_all = known.key.is_none();
         Ok((is_all || known.key != key).then(|| Verdict::PutOff {
@@ -214,6 +220,7 @@ impl Intake {
         if batch.is_empty() {
             return Ok(batch);
         }
+
         let via = self.via.clone();
         let outcomes = self.context.store.change(move |ledger| {
             let take = |it: Checked| {
@@ -225,6 +232,7 @@ impl Intake {
             Ok(batch.into_iter().map(take).collect::<Vec<_>>())
         });
         let mut unproven = Vec::new();
+
         for (outcome, checked) in outcomes.await? {
             verdicts[checked.0] = match &outcome {
                 Ok(true) => Verdict::Stored,

@@ -107,6 +107,7 @@ impl Link {
                 () = signals.flood.notified() => Broken::Misbehaved,
             };
             let was_linked = self.state == Some(LinkState::Linked);
+
             // A market that was linked a moment ago and hangs up may only be stopping. The next try
             // tells.
             let is_refused = matches!(broken, Broken::HungUp) && !was_linked;
@@ -128,6 +129,7 @@ impl Link {
                 sleep(CUT_OFF).await;
                 let _ = timeout(Duration::ZERO, signals.flood.notified()).await;
             }
+
             pause = if was_linked {
                 Duration::ZERO
             } else {
@@ -151,11 +153,13 @@ impl Link {
                 self.catch_up(&place).await?;
                 due = Instant::now() + CATCH_UP_EVERY;
             }
+
             if found.elapsed() >= PROOF_FRESH {
                 let same = |new: &Place| new.0 == place.0;
                 place = self.find().await.filter(same).ok_or(Broken::Failed)?;
                 found = Instant::now();
             }
+
             tokio::select! {
                 _ = self.heard.1.recv_many(&mut batch, NOTICES_A_PAGE) => self.judge(std::mem::take(&mut batch)).await?,
                 () = self.signals.wake.notified() => due = Instant::now(),
@@ -179,6 +183,7 @@ impl Link {
                 .ok()?
                 .collect();
         }
+
         // The other market chose these, and must not aim us at this machine or its network.
         sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_here(&self.url));
         (!sockets.is_empty()).then(|| {
@@ -233,6 +238,7 @@ impl Link {
         else {
             return Ok(());
         };
+
         let mut left = None;
         loop {
             let (page, verdicts) = self.read(place, &after, Some(origin.clone())).await?;
@@ -242,6 +248,7 @@ impl Link {
             {
                 left.get_or_insert(after);
             }
+
             if !page.more
                 || verdicts
                     .iter()
@@ -279,6 +286,7 @@ impl Link {
         let (reply, outcome) = oneshot::channel();
         self.tell(Command::Ask(place.0, place.1.clone(), request, reply))
             .await?;
+
         let bytes =
             outcome
                 .await
@@ -287,6 +295,7 @@ impl Link {
                     OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => Broken::HungUp,
                     _ => Broken::Failed,
                 })?;
+
         let page = NoticePage::read(&bytes)
             .filter(|page| page.market == self.url)
             .ok_or(Broken::Failed)?;
@@ -294,6 +303,7 @@ impl Link {
             self.admit(place.0, true).await?;
             self.note(LinkState::Linked).await;
         }
+
         let verdicts = self
             .take(
                 &page
@@ -322,6 +332,7 @@ impl Link {
             ))
             .await?;
         }
+
         let verdicts = self
             .take(
                 &batch
@@ -330,6 +341,7 @@ impl Link {
                     .collect::<Vec<_>>(),
             )
             .await?;
+
         for (heard, verdict) in batch.into_iter().zip(verdicts) {
             let verdict = if verdict == Verdict::Stored {
                 MessageAcceptance::Accept
@@ -352,6 +364,7 @@ impl Link {
         if self.invalid >= INVALID_MAX {
             return Err(Broken::Misbehaved);
         }
+
         sleep_until(paced).await;
         Ok(verdicts)
     }

@@ -77,6 +77,7 @@ pub(super) fn swarm(
             requests,
         ),
     };
+
     let muxer = || {
         let mut muxer = yamux::Config::default();
         muxer.set_max_num_streams(2 * STREAMS_MAX);

@@ -73,6 +73,7 @@ impl Evil {
         let SwarmEvent::NewListenAddr { address, .. } = swarm.select_next_some().await else {
             panic!("no port")
         };
+
         register(world, "evil", &address.to_string());
         let evil = Self {
             log: Arc::clone(&log),
@@ -123,6 +124,7 @@ fn page(log: &[Vec<u8>], request: &[u8]) -> Vec<u8> {
     let Ok(Request::Read { after, .. }) = Request::decode(request) else {
         return Vec::new();
     };
+
     let from = after.parse().unwrap_or(0);
     let to = log.len().min(from + NOTICES_A_PAGE);
     let notices = log[from..to].iter().cloned().map(Into::into).collect();
@@ -191,6 +193,7 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
         .send(Some(posted("evil", WISHES, &theirs)))
         .unwrap();
     two.shows(WISHES, &[&ours, &theirs]).await;
+
     // Catching up may be quicker for one wish, which is then not forwarded.
     let mut onward = Vec::new();
     let is_forwarded = async || {
@@ -254,6 +257,7 @@ async fn gossip_under_another_boards_topic_is_invalid() {
             )))
             .unwrap();
     }
+
     one.awaits_link(&url("evil"), LinkState::Unreachable).await;
     assert!(one.board(OFFERS).await.is_empty());
 }
@@ -269,6 +273,7 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
     for (number, post) in [(1, &honest), (2, &shared)] {
         two.wish(&secret(number), post, HOME).await.unwrap();
     }
+
     world.pass(ROUND);
     one.shows(WISHES, &[&honest, &shared]).await;
     locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
@@ -308,6 +313,7 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
         posted("evil", OFFERS, &offer("fake.example", "Night", 0)),
         posted("evil", WISHES, &last),
     ]);
+
     for market in [&one, &two] {
         market.shows(WISHES, &[&honest, &shared, &last]).await;
         assert!(
@@ -338,6 +344,7 @@ async fn a_replay_revives_nothing_in_whichever_order_it_comes() {
     one.shows(OFFERS, &[&new]).await;
     one.stop().await;
     one.start().await;
+
     let replayed = [
         (OFFERS, &old),
         (OFFERS, &withdrawn),
@@ -364,6 +371,7 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
             .map(|number| posted(origin, WISHES, &wish(number, &[origin])))
             .collect::<Vec<_>>()
     };
+
     let marked = async |name: &str| {
         evil.says([notice(
             "evil",
@@ -382,11 +390,13 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     evil.says(flood("evil"));
     until("the flood", async || !one.board(WISHES).await.is_empty()).await;
     assert_eq!(marked("a").await, 23);
+
     for origin in ["a", "b", "c", "d", "e"] {
         register(&world, origin, "");
         evil.says(flood(origin));
     }
     assert!((90..=96).contains(&marked("ab").await));
+
     let near = wish(1, &["two"]);
     let own = wish(2, &["one"]);
     two.wish(&secret(1), &near, HOME).await.unwrap();

@@ -126,6 +126,7 @@ async fn converse(server: Arc<Server>, stream: TcpStream) {
         .keep_alive(false)
         .auto_date_header(false)
         .max_buf_size(HEAD_MAX_BYTES);
+
     // A scraper that fails tries again by itself.
     let _ = timeout(
         CLIENT_DEADLINE,
@@ -197,6 +198,7 @@ async fn measure(server: &Server) -> Metrics {
             (SIZE_BYTES, stock.used_bytes),
             (BACKUPS_SIZE_BYTES, stock.backups_bytes),
         ];
+
         metrics.gauges(
             "market_stored_bytes",
             "What is stored or reserved under a size limit",
@@ -207,6 +209,7 @@ async fn measure(server: &Server) -> Metrics {
             (SIZE_BYTES, stock.size_max_bytes),
             (BACKUPS_SIZE_BYTES, stock.backups_max_bytes),
         ];
+
         metrics.gauges(
             "market_stored_max_bytes",
             "These size limits",

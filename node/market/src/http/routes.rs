@@ -53,6 +53,7 @@ impl Server {
                 .filter(|name| owned == Some(*name))
                 .ok_or(Refusal::Forbidden)
         };
+
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(Held::default()),
             (&Method::GET, ("market", "")) => self.json(&self.about, from),
@@ -194,6 +195,7 @@ impl Server {
                 .await?;
             }
         }
+
         self.json(
             &Posted {
                 id: HEXLOWER.encode(&id),
@@ -217,6 +219,7 @@ impl Server {
         if entry.is_open() && entry.until <= now {
             return Err(Refusal::Malformed("It has expired."));
         }
+
         let work = move |ledger: &mut Ledger| match &post {
             Post::Wish(wish) => {
                 ledger.post_wish(wish, &entry, &body, owned.ok_or(Refusal::Forbidden)?, from)
@@ -340,6 +343,7 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     if read.boxes.len() > BOXES_PER_READ_MAX {
         return Err(Refusal::TooLarge);
     }
+
     let mut boxes = Vec::with_capacity(read.boxes.len());
     let mut named = HashSet::new();
     for asked in read.boxes {
@@ -357,6 +361,7 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
             ));
         }
     }
+
     Ok((
         boxes.into(),
         Duration::from_secs(read.wait_s.min(WAIT_MAX_S)),

@@ -127,6 +127,7 @@ impl Ledger {
         if growth == 0 {
             return Ok(());
         }
+
         let room = self.size_max_bytes / BACKUPS_SHARE;
         let most = if held == 0 { room / 4 * 3 } else { room };
         if self.backups_reserved_bytes()? + growth > most

@@ -57,18 +57,21 @@ impl Ledger {
         let mut rivals: Vec<Rival> = self.rows(rivals, params![board, entry.slot])?;
         rivals.retain(|rival| entry.seller.is_some() || rival.1 == origin);
         let standing = |rival: &Rival| (rival.2, rival.3).cmp(&(entry.rank, entry.id));
+
         // An expired message still ends an earlier one that would outlive it.
         if rivals.iter().any(|rival| standing(rival).is_gt())
             || (entry.kept_until() <= now && rivals.is_empty())
         {
             return Err(Refusal::Over);
         }
+
         if rivals
             .iter()
             .any(|rival| standing(rival).is_eq() && rival.1 == origin && rival.5)
         {
             return Ok(false);
         }
+
         let mut kept_until = millis(entry.kept_until());
         let mut replaces = false;
         for rival in rivals
@@ -79,6 +82,7 @@ impl Ledger {
             replaces = true;
             self.run("DELETE FROM notices WHERE seq = ?", [rival.0])?;
         }
+
         let signed = notice.encode();
         // A notice also bears the rows by which readers learn that its forerunners are gone.
         let gone =
@@ -87,6 +91,7 @@ impl Ledger {
         if entry.is_open() {
             VERSIONS_A_NAME.allows(gone + 1)?;
         }
+
         let weight = signed.len() + (1 + gone as usize) * WEIGHT_MIN_BYTES;
         // What ends a held message needs no room, and a wish of our own had its room when it was
         // posted.
@@ -94,6 +99,7 @@ impl Ledger {
             self.check_room()?;
             via.map_or(Ok(()), |via| self.check_share(via, origin, weight as u64))?;
         }
+
         self.check_seller(entry, rivals.is_empty())?;
         let (domain, key) = entry
             .seller
@@ -144,6 +150,7 @@ impl Ledger {
             restarted,
             ..BoardPage::default()
         };
+
         for (position, id, signed) in listed.into_iter().take(PAGE_MAX) {
             seq = position;
             match signed
@@ -154,6 +161,7 @@ impl Ledger {
                 _ => page.gone.push(HEXLOWER.encode(&id)),
             }
         }
+
         if !page.more {
             // A first page leaves out what is gone, and the next need not bring it.
             let last = self.number(
@@ -163,6 +171,7 @@ impl Ledger {
             seq = seq.max(last.cast_signed());
             day = self.today();
         }
+
         self.count_read(by, page.items.iter(), page.gone.len());
         Ok(BoardPage {
             next: self.cursor(&[seq, day]),
@@ -206,6 +215,7 @@ impl Ledger {
         if open.map(|open| open.0) == listed.map(|listed| listed.1) {
             return Ok(());
         }
+
         if let Some((seq, _)) = listed {
             let gone =
                 "UPDATE listings SET seq = ?, is_gone = TRUE, until = min(until, ?) WHERE seq = ?";
@@ -214,6 +224,7 @@ impl Ledger {
                 [self.next_seq()?, millis(self.now().after(GONE_KEPT)), seq],
             )?;
         }
+
         if let Some((id, until)) = open {
             let row = params![self.next_seq()?, board, slot, id, until];
             self.run(
@@ -238,6 +249,7 @@ impl Ledger {
         let Some(claim) = &entry.seller else {
             return Ok(());
         };
+
         let others = "SELECT count(DISTINCT slot),
                 count(DISTINCT iif(rank % 2 = 0 AND signed IS NOT NULL AND until > ?, slot, NULL))
             FROM notices WHERE registered = ? AND board = ? AND slot != ?";

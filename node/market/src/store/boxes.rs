@@ -64,6 +64,7 @@ impl Ledger {
         } else {
             self.run("DELETE FROM boxes WHERE name = ?", [name.0])?;
         }
+
         self.frames.remove(name);
         self.watchers.wake(name);
         Ok(())
@@ -91,6 +92,7 @@ impl Ledger {
         if is_pairing {
             self.daily.pairing_frames.charge_for(from, to, 1, now)?;
         }
+
         self.daily
             .frame_bytes
             .charge(from, body.len() as u64, now)?;
@@ -121,9 +123,11 @@ impl Ledger {
             Post::Kept { slot, .. } => (KEPT, *slot, now.after(KEPT_LIFE), None),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
+
         if kind != QUOTE {
             self.check_not_of_a_wish(to)?;
         }
+
         self.check_box(to)?;
         let held = "SELECT seq, id, until, weight FROM messages WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
         let held: Option<(i64, [u8; 16], i64, i64)> = self
@@ -141,6 +145,7 @@ impl Ledger {
             }
             return Ok(());
         }
+
         self.run(
             "DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?",
             params![to.0, kind, slot],
@@ -150,6 +155,7 @@ impl Ledger {
         if opens_slot {
             self.daily.slots.check_for(from, to, 1, now)?;
         }
+
         let room = if opens_slot && weight <= KEPT_GRACE_BYTES as i64 {
             self.make_slot(to, from)
         } else {
@@ -166,9 +172,11 @@ impl Ledger {
             }
             (Err(refusal), _) => return Err(refusal),
         };
+
         if let Post::Quote(quote) = post {
             self.check_quote(to, quote)?;
         }
+
         self.charge(from, kind, body)?;
         let seq = self.next_seq()?;
         let row = params![
@@ -182,6 +190,7 @@ impl Ledger {
             millis(until),
             body
         ];
+
         self.run(
             "INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
@@ -192,6 +201,7 @@ impl Ledger {
         if opens_slot {
             self.daily.slots.add_for(from, to, 1, now);
         }
+
         self.watchers.wake(to);
         Ok(())
     }
@@ -217,6 +227,7 @@ impl Ledger {
                 mail.missing.push(HEXLOWER.encode(&name.0));
             }
         }
+
         // The emptiest boxes come first, or a flood at one would fill every answer.
         waiting.sort_by_key(|(weight, ..)| *weight);
         for (weight, name, cursor) in waiting {
@@ -224,6 +235,7 @@ impl Ledger {
                 mail.boxes.extend(self.read_box(name, cursor, &mut room)?);
             }
         }
+
         self.count_read(by, mail.boxes.iter().flat_map(|page| &page.items), 0);
         Ok(mail)
     }
@@ -258,6 +270,7 @@ impl Ledger {
         let mut frames = self.frames.of(name, now).peekable();
         let mut items = Vec::new();
         let is_spent = room.is_spent;
+
         while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             let (id, body) =
@@ -294,6 +307,7 @@ impl Ledger {
             room.items -= 1;
             items.push(item(id, &body));
         }
+
         let next = self.cursor(&[stored_seq, frame_seq]);
         Ok((!items.is_empty()).then(|| BoxPage {
             name: HEXLOWER.encode(&name.0),
@@ -328,6 +342,7 @@ impl Ledger {
         let others =
             "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
             WHERE box = ? AND kind = ? AND until > ?";
+
         let (count, held): (i64, i64) = self
             .rows(
                 others,
@@ -338,6 +353,7 @@ impl Ledger {
         if kind == KEPT {
             SLOTS_A_BOX.allows(count.cast_unsigned() + 1)?;
         }
+
         if weight <= exempt_bytes {
             Ok(())
         } else {

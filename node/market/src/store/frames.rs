@@ -65,6 +65,7 @@ impl Frames {
         let share = self.room.take(Some(from), weight(&body) as usize)?;
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
+
         let frame = Frame {
             seq: self.last_seq,
             follows,

@@ -140,6 +140,7 @@ impl Ledger {
         if !home.join(FILE).exists() {
             let _ = file::private().open(home.join(FILE));
         }
+
         let db = Connection::open(home.join(FILE))?;
         db.busy_timeout(BUSY_WAIT)?;
         db.set_prepared_statement_cache_capacity(128);
@@ -152,6 +153,7 @@ impl Ledger {
             (0 | FORMAT, _) => {}
             _ => return Ok(None),
         }
+
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row("SELECT url, seed, disk FROM market", [], |row| {
                 row.try_into()
@@ -210,12 +212,14 @@ impl Ledger {
         if self.db.is_autocommit() {
             return Err(Refusal::Fault(None));
         }
+
         self.run("SAVEPOINT attempt", [])?;
         let outcome = work(self);
         if outcome.is_err() {
             // This fails only if SQLite has given up the transaction, and then so does the commit.
             let _ = self.run("ROLLBACK TO attempt", []);
         }
+
         let released = self.run("RELEASE attempt", []);
         outcome.and_then(|value| released.map(|_| value))
     }
@@ -237,6 +241,7 @@ impl Ledger {
                 params![today, name.0],
             )?;
         }
+
         let mut is_more = false;
         for (table, key, column, bound) in [
             ("messages", "seq", "until", now),
@@ -336,6 +341,7 @@ impl Ledger {
         let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else {
             return Ok(None);
         };
+
         let numbers: Option<Vec<i64>> = rest
             .split('.')
             .map(|part| i64::from_str_radix(part, 16).ok())

@@ -153,6 +153,7 @@ impl Ledger {
         {
             return Ok(());
         }
+
         for origin in put_off {
             if self.number("SELECT count(*) FROM gaps WHERE via = ?", [via])? < ORIGINS_A_LINK {
                 self.run(
@@ -190,6 +191,7 @@ impl Ledger {
                 )
                 .map(drop);
         };
+
         let tries = self
             .number(
                 "SELECT tries FROM gaps WHERE via = ? AND origin = ?",
@@ -230,11 +232,13 @@ impl Ledger {
         )?;
         let mut notices = Vec::new();
         let mut more = rows.len() == ROWS_A_PAGE;
+
         for (position, board, is_shared) in rows {
             if notices.len() == NOTICES_A_PAGE {
                 more = true;
                 break;
             }
+
             seq = position;
             if is_shared && Board::parse(&board).is_some_and(|board| wanted.has(&board)) {
                 notices.extend(
@@ -243,6 +247,7 @@ impl Ledger {
                 );
             }
         }
+
         Ok(NoticePage {
             market: self.url.clone(),
             notices,

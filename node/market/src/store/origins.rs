@@ -50,6 +50,7 @@ impl Ledger {
         {
             return Ok(());
         }
+
         let has_room = self.number("SELECT count(*) FROM origins WHERE via = ?", [via.as_str()])?
             < ORIGINS_A_LINK
             && self.number(
@@ -59,6 +60,7 @@ impl Ledger {
         if !has_room && !self.is_linked(url)? {
             return Err(Refusal::Limit("origins"));
         }
+
         let row = params![url.as_str(), domain, via.as_str(), key, now];
         self.run("INSERT INTO origins VALUES (?, ?, ?, ?, ?)", row)
             .map(drop)

@@ -42,6 +42,7 @@ impl Ledger {
                 .run("INSERT OR REPLACE INTO sellers VALUES (?, ?, ?, ?)", row)
                 .map(drop);
         }
+
         let stale = if found == Found::NotNamed {
             i64::MAX
         } else {

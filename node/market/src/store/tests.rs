@@ -149,6 +149,7 @@ fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
             .charge(Address::V6(home), BYTES_A_DAY.most - 100, START)
             .unwrap();
     }
+
     let tiny = kept(0, b"a");
     assert_eq!(
         post(&mut ledger, Address::V6(0), &tiny),
@@ -198,6 +199,7 @@ fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
         take(&mut ledger, "two", offer_for(DAY, "volt.example", "A", 1)),
         Ok(true)
     );
+
     world.pass(360 * DAY);
     ledger.sweep().unwrap();
     assert_eq!(
@@ -225,6 +227,7 @@ fn a_flooded_box_is_read_after_the_others() {
             )
             .unwrap();
     }
+
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger
         .read(&[(counter, String::new()), (BOX, String::new())], ONE)
@@ -281,6 +284,7 @@ fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
         post(&mut ledger, ONE, &kept(16, b"a")),
         Err(Refusal::Limit(SLOTS_A_DAY.name))
     );
+
     post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
     post(&mut ledger, Address::V4(2), &kept(16, b"a")).unwrap();
     world.pass(DAY);
@@ -297,6 +301,7 @@ fn a_box_that_is_full_of_large_messages_takes_a_recall() {
         post(&mut ledger, ONE, &kept(4, &vec![0; 40_000])),
         Err(Refusal::Limit("box_bytes"))
     );
+
     for number in 0..8 {
         post(&mut ledger, ONE, &recall(number)).unwrap();
     }
@@ -311,14 +316,17 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
             world.pass(DAY);
         }
     }
+
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert_eq!(
         post(&mut ledger, Address::V6(7), &recall(1)),
         Err(Refusal::Limit("slots_a_box"))
     );
+
     for other in 2..100 {
         post(&mut ledger, Address::V4(other.into()), &recall(other)).unwrap();
     }
+
     let stored = bodies(&mut ledger);
     assert!(stored.len() == 256 && stored.contains(&recall(0)));
 }
@@ -329,6 +337,7 @@ fn what_the_owner_has_read_gives_way_in_a_full_box() {
     for slot in 0..=u8::MAX {
         post(&mut ledger, Address::V4(slot.into()), &kept(slot, b"a")).unwrap();
     }
+
     let next = ledger
         .read(&[(BOX, String::new())], ONE)
         .unwrap()
@@ -339,6 +348,7 @@ fn what_the_owner_has_read_gives_way_in_a_full_box() {
         post(&mut ledger, ONE, &recall(0)),
         Err(Refusal::Limit("slots_a_box"))
     );
+
     ledger.read(&[(BOX, next)], ONE).unwrap();
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));

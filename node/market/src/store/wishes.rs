@@ -48,6 +48,7 @@ impl Ledger {
         {
             return Err(Refusal::Forbidden);
         }
+
         self.check_not_banned(&IntentId::from(entry.id).long())?;
         match self
             .value::<String>("SELECT state FROM wishes WHERE id = ?", [entry.id])?
@@ -57,9 +58,11 @@ impl Ledger {
             Some(_) => return Err(Refusal::Over),
             None => self.check_box(owned)?,
         }
+
         if self.number("SELECT count(*) FROM wishes WHERE box = ?", [owned.0])? > 0 {
             return Err(Refusal::Malformed("This box has served another wish."));
         }
+
         self.check_room()?;
         self.daily.wishes.charge(from, 1, self.now())?;
         self.daily
@@ -102,6 +105,7 @@ impl Ledger {
                     Content::Post,
                 ),
             );
+
             match self.attempt(|ledger| ledger.take(&notice, &notice.statement.entry()?, None)) {
                 Ok(_) | Err(Refusal::Over | Refusal::Banned | Refusal::Malformed(_)) => {}
                 Err(fault) => return Err(fault),

@@ -31,9 +31,11 @@ async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_
         backup(&market, "GET", &mine, b"", HOME).await,
         refused("not_found")
     );
+
     for body in [b"the older one".repeat(1_000), b"the newer one".to_vec()] {
         backup(&market, "PUT", &mine, &body, HOME).await.unwrap();
     }
+
     for method in ["GET", "PUT", "DELETE"] {
         for other in [None, Some(&secret(1))] {
             let said = market
@@ -46,6 +48,7 @@ async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_
             assert_eq!(said, refused("forbidden"));
         }
     }
+
     market.stop().await;
     for file in std::fs::read_dir(&market.config.home).unwrap() {
         assert!(
@@ -53,11 +56,13 @@ async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_
                 .contains("the older one")
         );
     }
+
     market.start().await;
     assert_eq!(
         backup(&market, "GET", &mine, b"", HOME).await,
         holding(b"the newer one")
     );
+
     backup(&market, "DELETE", &mine, b"", HOME).await.unwrap();
     assert_eq!(
         backup(&market, "GET", &mine, b"", HOME).await,
@@ -77,6 +82,7 @@ async fn a_backup_lasts_396_days() {
         backup(&market, "GET", &secret(0), b"", HOME).await,
         holding(b"sealed")
     );
+
     world.pass(2 * DAY);
     assert_eq!(
         backup(&market, "GET", &secret(0), b"", HOME).await,
@@ -101,6 +107,7 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
             (number == BACKUPS_A_DAY.most).then(|| BACKUPS_A_DAY.name.to_owned())
         );
     }
+
     let largest = vec![7; BACKUP_MAX_BYTES];
     for number in 0..3 {
         backup(&market, "PUT", &secret(number), &largest, HOME)
@@ -111,6 +118,7 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
         backup(&market, "PUT", &secret(3), &largest, HOME).await,
         refused(BACKUP_GROWTH_A_DAY.name)
     );
+
     let head = format!(
         "PUT /v1/boxes/{}/backup HTTP/1.1\r\n{}",
         name(&secret(0)),
@@ -139,6 +147,7 @@ async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_back
         .await
         .unwrap();
     let mut said = Ok(Value::Null);
+
     for number in 1..100 {
         said = backup(
             &market,
@@ -150,6 +159,7 @@ async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_back
         .await;
     }
     assert_eq!(said, refused("backups_size_bytes"));
+
     backup(&market, "PUT", &mine, &[3; 40_000], HOME)
         .await
         .unwrap();
@@ -183,6 +193,7 @@ async fn whoever_fills_a_market_by_growing_his_backup_leaves_hers_room_to_grow()
             size += step;
         }
     }
+
     for size in [100_001, 130_000, 157_000] {
         backup(&market, "PUT", &secret(0), &vec![3; size], HOME)
             .await

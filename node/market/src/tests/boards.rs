@@ -29,6 +29,7 @@ async fn a_wish_needs_the_secret_of_its_open_box_here_its_own_board_and_a_lifeti
         market.wish(&secret(2), &good, HOME).await,
         refused("forbidden")
     );
+
     for bad in [
         wish(1, &["two"]),
         wish_with(1, &["one"], |need| need.category = Category::Bank),
@@ -37,6 +38,7 @@ async fn a_wish_needs_the_secret_of_its_open_box_here_its_own_board_and_a_lifeti
     ] {
         assert_eq!(market.wish(&mine, &bad, HOME).await, refused("malformed"));
     }
+
     market
         .wish(
             &mine,
@@ -67,18 +69,22 @@ async fn wishes_and_closings_appear_with_the_round_shuffled_and_a_replay_revives
         market.wish(&secret(20), &wish(20, &["one"]), HOME).await,
         refused("wishes_a_day")
     );
+
     market.close(&secret(19)).await;
     market.stop().await;
     market.start().await;
     assert_eq!(market.page(WISHES, "").await, before);
+
     world.pass(ROUND);
     market
         .shows(WISHES, &wishes[..19].iter().collect::<Vec<_>>())
         .await;
     assert_ne!(market.board(WISHES).await, wishes[..19]);
+
     let page = market.page(WISHES, &before.next).await;
     market.close(&secret(0)).await;
     assert!(page.gone.is_empty() && market.page(WISHES, &page.next).await.gone.is_empty());
+
     world.pass(ROUND);
     until("the closing", async || {
         market.page(WISHES, &page.next).await.gone == [id(&wishes[0])]
@@ -90,6 +96,7 @@ async fn wishes_and_closings_appear_with_the_round_shuffled_and_a_replay_revives
             refused("over")
         );
     }
+
     world.pass(7 * DAY);
     assert!(market.board(WISHES).await.is_empty());
 }
@@ -105,6 +112,7 @@ async fn the_latest_word_of_a_seller_about_a_name_counts() {
     for post in [&new, &rival, &new] {
         market.offer(post).await.unwrap();
     }
+
     let page = market.page(OFFERS, &cursor).await;
     assert_eq!((page.gone, page.items.len()), (vec![id(&old)], 2));
     assert_eq!(market.offer(&old).await, refused("over"));
@@ -112,6 +120,7 @@ async fn the_latest_word_of_a_seller_about_a_name_counts() {
         market.offer(&withdrawal("volt.example", "Night", 1)).await,
         refused("over")
     );
+
     market
         .offer(&withdrawal("volt.example", "Night", 2))
         .await
@@ -134,6 +143,7 @@ async fn the_latest_word_of_a_seller_about_a_name_counts() {
             .await,
         refused("malformed")
     );
+
     // A short offer that replaced a long one is remembered as long as that one would have lasted.
     market
         .offer(&offer_for(ROUND, "watt.example", "Night", 4))
@@ -166,6 +176,7 @@ async fn a_registered_domain_has_twenty_offers_and_a_board_has_pages() {
         market.offer(&offer("www.s0.example", "More", 0)).await,
         refused("offers_a_board")
     );
+
     market.offer(&offer("s0.example", "0", 1)).await.unwrap();
     market
         .offer(&withdrawal("s0.example", "1", 1))
@@ -221,6 +232,7 @@ async fn nobody_can_aim_the_market_at_a_site() {
         refused("checks_a_minute")
     );
     assert_eq!(locked(&world.fetches).len(), 10);
+
     for number in 10..100 {
         assert_eq!(
             denied(format!("s{number}.example")).await,
@@ -245,6 +257,7 @@ async fn strangers_cannot_use_up_a_domains_checks() {
             );
         }
     }
+
     market
         .offer(&offer("volt.example", "Night", 0))
         .await
@@ -266,6 +279,7 @@ async fn a_name_leaves_few_gone_rows_and_a_reader_that_missed_them_starts_over()
         market.offer(&version(101)).await,
         refused("versions_a_name")
     );
+
     market
         .offer(&withdrawal("volt.example", "Night", 101))
         .await
@@ -273,6 +287,7 @@ async fn a_name_leaves_few_gone_rows_and_a_reader_that_missed_them_starts_over()
     world.pass(DAY);
     let first = market.page(OFFERS, &old).await;
     assert!(first.more && first.gone.contains(&id(&version(0))));
+
     let last = market.page(OFFERS, &first.next).await;
     world.pass(DAY);
     market.offer(&version(102)).await.unwrap();
@@ -295,6 +310,7 @@ async fn a_seller_is_checked_again_and_loses_its_offers_when_denied_or_silent_fo
         market.offer(post).await.unwrap();
     }
     assert_eq!(locked(&world.fetches).len(), 3);
+
     let answers = [
         ("denied.example".to_owned(), Found::NotNamed),
         ("silent.example".to_owned(), Found::NoAnswer),
@@ -319,6 +335,7 @@ async fn a_ban_takes_hold_while_the_market_serves() {
     for post in [&bad, &good] {
         market.offer(post).await.unwrap();
     }
+
     market.wish(&secret(1), &wished, HOME).await.unwrap();
     world.pass(ROUND);
     market.shows(WISHES, &[&wished]).await;

@@ -42,6 +42,7 @@ async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
         [name(&secret(1))]
     );
     assert_eq!(market.read(&mine, "").await.0, [choice(1)]);
+
     market.close(&mine).await;
     assert_eq!(
         market.post(&mine, &choice(2), HOME).await,
@@ -67,6 +68,7 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
     for post in &posts {
         market.post(&mine, post, HOME).await.unwrap();
     }
+
     let (all, cursor) = market.read(&mine, "").await;
     assert_eq!(all, posts);
     market
@@ -74,12 +76,14 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
         .await
         .unwrap();
     assert_eq!(market.read(&mine, &cursor).await.0, [frame(b"third frame")]);
+
     market.stop().await;
     for file in std::fs::read_dir(&market.config.home).unwrap() {
         let bytes =
             String::from_utf8_lossy(&std::fs::read(file.unwrap().path()).unwrap()).into_owned();
         assert!(!bytes.contains("first frame") && !bytes.contains(HOME));
     }
+
     market.start().await;
     assert_eq!(market.read(&mine, "").await.0, [kept(1, b"a"), choice(1)]);
     market.post(&mine, &frame(b"later"), HOME).await.unwrap();
@@ -93,10 +97,12 @@ async fn a_cursor_of_a_lost_disk_starts_over() {
     let cursor = market.read(&mine, "").await.1;
     let board = market.page(WISHES, "").await;
     assert!(!board.restarted && !market.page(WISHES, &board.next).await.restarted);
+
     market.stop().await;
     std::fs::remove_dir_all(&market.config.home).unwrap();
     market.start().await;
     assert_eq!(market.open(&mine, HOME).await.unwrap()["created"], true);
+
     market.post(&mine, &choice(2), HOME).await.unwrap();
     assert_eq!(market.read(&mine, &cursor).await.0, [choice(2)]);
     assert!(market.page(WISHES, &board.next).await.restarted);
@@ -137,12 +143,14 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
     for post in [frame(b"x"), choice(1), choice(2), kept(1, b"a")] {
         market.post(&mine, &post, HOME).await.unwrap();
     }
+
     world.pass(30 * SECOND);
     assert_eq!(market.read(&mine, "").await.0.len(), 3);
     world.pass(2_000 * SECOND);
     market.post(&mine, &choice(2), HOME).await.unwrap();
     world.pass(2_000 * SECOND);
     assert_eq!(market.read(&mine, "").await.0, [choice(2), kept(1, b"a")]);
+
     world.pass(30 * DAY);
     assert!(market.read(&mine, "").await.0.is_empty());
     world.pass(61 * DAY);
@@ -186,6 +194,7 @@ async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
         market.open(&secret(501), "2001:db8:0:ff::2").await,
         refused("boxes_a_day")
     );
+
     market.open(&secret(1), "2001:db8::1").await.unwrap();
     market
         .open(&secret(501), "2001:db8:0:100::1")
@@ -226,6 +235,7 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
         market.post(&secret(1), &frame(&large), HOME).await,
         refused("box_bytes")
     );
+
     market.post(&mine, &choice(1), HOME).await.unwrap();
     for _ in 0..2 {
         market.post(&mine, &frame(&large), HOME).await.unwrap();
@@ -234,6 +244,7 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
         market.post(&mine, &frame(&large), HOME).await,
         refused("sender_frame_bytes")
     );
+
     market
         .post(&mine, &frame(&large), "192.0.2.2")
         .await
@@ -248,12 +259,14 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
             said
         );
     }
+
     for bytes in [30_000, 60_000] {
         market
             .post(&mine, &kept(5, &vec![0; bytes]), HOME)
             .await
             .unwrap();
     }
+
     let (first, cursor) = market.read(&secret(1), "").await;
     assert_eq!(
         (first.len(), market.read(&secret(1), &cursor).await.0.len()),
@@ -276,6 +289,7 @@ async fn an_address_posts_256_mebibytes_a_day() {
         market.post(&mine, &frame(b"a"), HOME).await,
         refused("frame_bytes_a_day")
     );
+
     for number in 0..64 {
         market
             .post(&mine, &kept(1, &vec![number; (1 << 20) - 19]), HOME)
@@ -286,6 +300,7 @@ async fn an_address_posts_256_mebibytes_a_day() {
         market.post(&mine, &kept(1, b"a"), HOME).await,
         refused("bytes_a_day")
     );
+
     market
         .post(&mine, &kept(1, b"a"), "192.0.2.2")
         .await
@@ -315,6 +330,7 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
         refused("size_bytes")
     );
     assert_eq!(market.read(&mine, "").await.0, [kept(1, b"lent")]);
+
     market
         .post(&mine, &kept(1, &vec![0; 30_000]), HOME)
         .await
@@ -323,6 +339,7 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
         market.post(&mine, &kept(1, &vec![0; 60_000]), HOME).await,
         refused("size_bytes")
     );
+
     world.pass(ROUND);
     market.shows(WISHES, &[&wish(1, &["one"])]).await;
     market.close(&secret(1)).await;
@@ -429,6 +446,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
         refused("malformed")
     );
     assert!(locked(&world.fetches).is_empty());
+
     locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
     assert_eq!(
         market
@@ -436,6 +454,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
             .await,
         refused("unproven")
     );
+
     for number in [0, 1, 2, 2] {
         market
             .post(&mine, &quote("volt.example", &wished, number), HOME)
@@ -448,6 +467,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
             .await,
         refused("quotes_a_wish")
     );
+
     for number in 3..100 {
         market
             .post(
@@ -478,6 +498,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
         refused("banned")
     );
     assert_eq!(market.read(&mine, "").await.0.len(), 97);
+
     market.close(&mine).await;
     assert_eq!(
         market
@@ -502,6 +523,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
             .await
             .unwrap();
     }
+
     let probe = async |number| {
         for post in [frame(b"x"), kept(1, b"a"), choice(1)] {
             assert_eq!(market.post(&mine, &post, HOME).await, refused("malformed"));
@@ -512,6 +534,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
                 .await,
             refused("quotes_a_wish")
         );
+
         market
             .post(&mine, &quote("watt.example", &wished, number), HOME)
             .await
@@ -527,6 +550,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
             missing: vec![name(&mine)]
         }
     );
+
     world.pass(ROUND);
     market.shows(WISHES, &[]).await;
     assert_eq!(
@@ -554,12 +578,14 @@ async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
         asked.starts_with("HTTP/1.1 200")
             && asked.contains("allow-headers: authorization, content-type")
     );
+
     let huge = format!(
         "POST /v1/boxes/{} HTTP/1.1\r\nconnection: close\r\ncontent-length: 2000000\r\n\r\n",
         name(&mine)
     );
     let huge = market.raw(huge.as_bytes()).await;
     assert!(huge.starts_with("HTTP/1.1 413") && huge.contains("access-control-allow-origin: *"));
+
     let chunks = format!(
         "transfer-encoding: chunked\r\n\r\n2000\r\n{}\r\n0\r\n\r\n",
         "x".repeat(0x2000)
@@ -598,12 +624,14 @@ async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
     };
     let home = config.home.with_file_name("other");
     assert!(matches!(start(config.clone()).await, MarketError::Home(_)));
+
     let taken = Config {
         home: home.clone(),
         listen: port,
         ..config.clone()
     };
     assert!(matches!(start(taken).await, MarketError::Listen { .. }));
+
     let gossip = Some(
         locked(&world.markets)[&config.url]
             .gossip
@@ -620,6 +648,7 @@ async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
         .await,
         MarketError::Listen { .. }
     ));
+
     std::fs::write(home.join("vault"), b"").unwrap();
     assert!(matches!(
         start(Config {
@@ -630,6 +659,7 @@ async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
         MarketError::NodesHome
     ));
     assert!(Operator::is_gossiping(&config.home));
+
     market.stop().await;
     assert!(!Operator::is_gossiping(&config.home));
     assert!(matches!(

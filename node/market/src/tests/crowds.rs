@@ -27,6 +27,7 @@ async fn metric(market: &Stall, series: &str) -> u64 {
         answer.contains("application/openmetrics-text") && answer.ends_with("# EOF\n"),
         "{answer}"
     );
+
     let value = answer
         .lines()
         .find_map(|line| line.strip_prefix(&format!("allod_market_{series} ")));

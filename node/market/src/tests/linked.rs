@@ -27,11 +27,13 @@ async fn a_link_carries_nothing_until_both_have_named_each_other_and_its_state_i
         (one.board(OFFERS).await.len(), two.board(OFFERS).await.len()),
         (1, 1)
     );
+
     two.operator().link(&url("one")).unwrap();
     one.awaits_link(&url("two"), LinkState::Linked).await;
     one.shows(OFFERS, &[&ours, &theirs]).await;
     two.shows(OFFERS, &[&ours, &theirs]).await;
     assert!(two.operator().unlink(&url("one")).unwrap());
+
     one.awaits_link(&url("two"), LinkState::OneSided).await;
     two.stop().await;
     one.awaits_link(&url("two"), LinkState::Unreachable).await;
@@ -61,6 +63,7 @@ async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
         3,
         "each market asks the seller's site itself"
     );
+
     two.stop().await;
     one.close(&secret(1)).await;
     one.wish(&secret(2), &second, HOME).await.unwrap();
@@ -86,6 +89,7 @@ async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
     for market in [&one, &two] {
         market.wish(&secret(1), &both, HOME).await.unwrap();
     }
+
     two.wish(&secret(3), &last, HOME).await.unwrap();
     world.pass(ROUND);
     one.shows(WISHES, &[&both, &last]).await;
@@ -113,6 +117,7 @@ async fn what_could_not_be_checked_holds_up_nothing_and_comes_later() {
     for post in [&silent, &near] {
         two.offer(post).await.unwrap();
     }
+
     one.stop().await;
     locked(&world.sites).insert("silent.example".to_owned(), Found::NoAnswer);
     link(&two, &three).await;
@@ -144,6 +149,7 @@ async fn a_market_carries_only_its_boards_and_nothing_of_a_banned_origin() {
         refused("not_found")
     );
     assert_eq!(locked(&world.fetches).len(), 1);
+
     two.stop().await;
     two.config.carried = Carried::default();
     two.start().await;

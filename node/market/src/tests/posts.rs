@@ -94,6 +94,7 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
     let inbox = inbox(0, &["one"]);
     let wish = None;
     let seller = seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish));
+
     Post::Offer(Box::new(SignedOffer {
         offer,
         inbox,
@@ -114,6 +115,7 @@ pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
         Withdrawal::SIGNED_AS,
         &(&name, category, &countries, at, until),
     );
+
     Post::Withdrawal(Withdrawal {
         name,
         category,
@@ -142,6 +144,7 @@ pub(crate) fn forgery(domain: &str, number: usize) -> Vec<u8> {
     let Ok(Post::Withdrawal(mut it)) = Post::read(&withdrawal(domain, "Night", 0)) else {
         panic!("no withdrawal")
     };
+
     let statement = Seller::statement(
         domain,
         &(&it.name, it.category, &it.countries, it.at, it.until),

@@ -34,6 +34,7 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
     let wish = Content::Post(body);
     let mut moved = signed("one", WISHES, &closing);
     moved.statement.origin = url("two");
+
     vec![
         ("a wish", signed("one", WISHES, &wish).encode(), true),
         ("a closing", signed("one", WISHES, &closing).encode(), true),
@@ -68,6 +69,7 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
         countries,
         categories,
     };
+
     let page = NoticePage {
         market: url("one"),
         notices: vec![notices[1].1.clone().into()],
@@ -82,6 +84,7 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
         );
         json!({ "name": name, "bytes": hex(bytes), "is_valid": is_valid })
     });
+
     let made = json!({
         "about": "Notices, requests and a page between markets (section 26).",
         "seed": hex(&*key("one").to_bytes()),

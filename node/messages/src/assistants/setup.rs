@@ -17,6 +17,7 @@ pub fn snippets(agent: &AgentJson) -> [String; 4] {
         );
         format!("{{\n  \"{top}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
     };
+
     let words = std::iter::once(&agent.command)
         .chain(&agent.args)
         .map(|word| for_shell(word))

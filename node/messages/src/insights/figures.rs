@@ -48,6 +48,7 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
         let minutes = share(amount, Decimal::ONE, 60);
         return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
     }
+
     let rounded = amount.round_dp_with_strategy(
         (amount.abs() < Decimal::ONE_HUNDRED).into(),
         MidpointAwayFromZero,
@@ -57,6 +58,7 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
     } else {
         plain(unit)
     };
+
     format!(
         "{}\u{a0}{unit}",
         locale.amount(&rounded.normalize().to_string())
@@ -237,6 +239,7 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
     if before <= Decimal::ZERO {
         return None;
     }
+
     let title = msg!(
         "insights-against",
         group = meter.group.clone(),
@@ -245,6 +248,7 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
         way = if value < before { "less" } else { "more" },
         year = (year - 1).to_string()
     );
+
     let line = msg!(
         "insights-against-line",
         amount = measure(locale, value, &meter.unit),
@@ -309,6 +313,7 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
     if kind == KIND && text("unit") != unit {
         return None;
     }
+
     let day = locale.date_text(text("date").parse().ok()?);
     let amount = measure(locale, value, unit);
     Some(locale.text(msg!("insights-day-title", day, group, amount)))
@@ -350,6 +355,7 @@ mod tests {
             title("sleep", &[("hours_asleep", "7.5")]).unwrap(),
             "2 mars 2020 · 7 h 30 min de sommeil"
         );
+
         let in_bed = [("measure", IN_BED), ("unit", "h"), ("sum", "8")];
         assert_eq!(
             title(KIND, &in_bed).unwrap(),

@@ -44,6 +44,7 @@ impl<'c> Found<'c> {
             self.locale
                 .money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
         };
+
         let mut totals = self
             .contracts
             .chunk_by(|one, other| one.unit == other.unit)

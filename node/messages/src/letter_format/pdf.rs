@@ -119,6 +119,7 @@ impl Sheets {
         self.y -= 2.0 * LINE;
         self.paragraph(&letter.dated, WINDOW.0, regular);
         self.y -= LINE;
+
         // An outline makes the subject bold without a second font.
         self.paragraph(&letter.subject, MARGIN, TextRenderingMode::FillStroke);
         let mut paragraphs = letter.paragraphs().peekable();
@@ -132,6 +133,7 @@ impl Sheets {
                 .iter()
                 .for_each(|line| self.paragraph(line, MARGIN, regular));
         }
+
         self.y -= 2.0 * LINE;
         self.paragraph(&letter.name, MARGIN, regular);
     }
@@ -154,6 +156,7 @@ impl Sheets {
             if self.y < MARGIN {
                 self.turn();
             }
+
             let (line, after) = first_line(rest, WIDTH - MARGIN - x);
             let mut codes = Vec::new();
             for letter in line.chars() {
@@ -161,6 +164,7 @@ impl Sheets {
                 self.glyphs.insert(code, letter);
                 codes.extend(code.to_be_bytes());
             }
+
             let page = self.pages.last_mut().expect("a letter begins with a page");
             page.set_line_width(0.35)
                 .begin_text()
@@ -189,6 +193,7 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
     pdf.catalog(next.bump()).pages(tree).lang(TextStr(lang));
     pdf.document_info(next.bump()).title(TextStr(title));
     let mut pages = Vec::new();
+
     for content in sheets.pages {
         let id = next.bump();
         let stream = next.bump();
@@ -201,6 +206,7 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
         page.resources().fonts().pair(Name(b"F"), font);
         pages.push(id);
     }
+
     pdf.pages(tree).count(pages.len() as i32).kids(pages);
     pdf.finish()
 }
@@ -232,6 +238,7 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     }
     pdf.stream(table, &characters.finish());
     let bounds = FACE.global_bounding_box();
+
     pdf.font_descriptor(descriptor)
         .name(FONT_NAME)
         .flags(FontFlags::SYMBOLIC)
@@ -247,6 +254,7 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
         .cap_height(scaled(FACE.capital_height().unwrap_or(FACE.ascender())))
         .stem_v(80.0)
         .font_file2(file);
+
     let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset)
         .expect("the glyphs are this font's own");
     pdf.stream(file, &deflated(&used))

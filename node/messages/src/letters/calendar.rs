@@ -78,6 +78,7 @@ impl Holidays {
                 None => {}
             }
         }
+
         days.extend(self.easter.iter().map(|offset| easter(year).plus(*offset)));
         days.extend(self.weekdays.iter().flat_map(|&[month, nth, weekday]| {
             Date::new(year, month, 1)?

@@ -93,6 +93,7 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
         // Article R113-12 presumes that the new insurer's notice arrives on the next day.
         return Some(Period::Months(1).after(arrival.plus(1)));
     }
+
     Some(match rule.ends? {
         Ending::After(period) => match rule.shorter {
             Some(shorter) if !notice.reason.is_empty() => shorter.after(arrival),

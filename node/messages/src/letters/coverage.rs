@@ -41,6 +41,7 @@ pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
         .filter(|line| !is_quoted(line.trim_end()))
         .join(" ");
     let mut asked = standing::asked(proceeding);
+
     asked.retain(|asked| match PHRASES.questions.get(asked) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
         None => {

@@ -106,6 +106,7 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
         .steps
         .iter()
         .rposition(|step| step.what.is_answer());
+
     let mut state = match proceeding.answer().map(|answer| answer.what) {
         Some(StepKind::Answered) => Answered,
         Some(StepKind::Partly) => Partly,
@@ -117,11 +118,13 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
         None if is_extended => Extended,
         None => Waiting,
     };
+
     let hears = if escalates(proceeding) {
         &proceeding.who
     } else {
         &proceeding.authority
     };
+
     // An answer settles the letters before it.
     let mut next = match posted.last().filter(|last| Some(last.place) > answered) {
         None => None,
@@ -161,12 +164,14 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
             }
         }
     };
+
     match proceeding.steps.last().map(|step| step.what) {
         Some(StepKind::Withdrawn) => (state, next) = (Withdrawn, None),
         Some(StepKind::Complaint) => next = Some((NextStep::Send, &proceeding.authority, today)),
         _ if proceeding.is_unsent() => next = Some((NextStep::Send, &proceeding.who, today)),
         _ => {}
     }
+
     let checked = &proceeding.steps[proceeding
         .steps
         .iter()
@@ -223,6 +228,7 @@ pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<
         || [&step.ground, &step.text, &step.reply]
             .iter()
             .any(|words| !words.trim().is_empty());
+
     let refusal = match (step.what, standing.state.known()) {
         (_, Some(Withdrawn)) => {
             return Err(Refusal::CaseIsOver {

@@ -67,6 +67,7 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
     if proceeding.right != RightWord::Cancel || state.is_void() {
         return None;
     }
+
     Some(match standing::last_day(proceeding, view.standing.today) {
         None => Messages::of(lang).text("letter-ends-unknown"),
         Some(day) if *state == RequestState::Draft => say(view, lang, "letter-ends-if-today", day),
@@ -99,6 +100,7 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     if standing.next != NextStep::Remind {
         return Vec::new();
     }
+
     let extendable_to = if view.is_time() {
         None
     } else {
@@ -113,6 +115,7 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
         ),
         ("letter-extendable", extendable_to),
     ];
+
     notes
         .into_iter()
         .filter_map(|(id, day)| Some(say(view, lang, id, day?)))
@@ -153,6 +156,7 @@ pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>
         {
             lines.push((step.on, say(view, lang, &id, step.on), Some(place)));
         }
+
         let replies = view
             .proceeding
             .written_back()
@@ -189,6 +193,7 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
             .letter
             .iter()
             .any(|letter| is_privacy_mailbox(&letter.email));
+
     let consequence = match proceeding.move_notice() {
         Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
         None if proceeding
@@ -200,6 +205,7 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
         }
         None => format!("letter-warn-{}", proceeding.topic()),
     };
+
     let ids = [
         (step.what == StepKind::Request && messages.has(&consequence))
             .then_some(consequence.as_str()),
@@ -215,6 +221,7 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
         StepKind::Complaint => law::text(proceeding.law, lang, &tables, "complaint_warning"),
         _ => None,
     };
+
     let mut notes: Vec<String> = ids
         .into_iter()
         .flatten()
@@ -274,6 +281,7 @@ pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<St
             reply.aside.then_some("letter-reply-aside")
         },
     ];
+
     let resent = view.proceeding.resent(reply).map(|mailing| {
         Messages::of(lang).text(msg!(
             "letter-reply-resent",
@@ -296,6 +304,7 @@ pub fn law_note(view: &LetterJson, lang: Lang) -> String {
     } else if view.proceeding.move_notice().is_some() {
         return Messages::of(lang).text("letter-cites-nothing");
     }
+
     let law = Messages::of(lang).text(format!("letter-law-{}", view.proceeding.law.word()));
     Messages::of(lang).text(msg!(
         "letter-law-note",
@@ -312,12 +321,14 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     ) {
         return None;
     }
+
     let day = view.standing.next_on;
     let compact = |day: Day| String::from(day).replace('-', "");
     let summary = say(view, lang, "letter-event", day)
         .replace('\\', "\\\\")
         .replace(';', "\\;")
         .replace(',', "\\,");
+
     // Fifteen characters always fit into the 75 bytes of a line.
     let summary = summary
         .chars()
@@ -330,6 +341,7 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     let stamp = compact(view.standing.today);
     let start = compact(day);
     let end = compact(day.plus(1));
+
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
          SEQUENCE:{sequence}\n\

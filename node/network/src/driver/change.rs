@@ -24,6 +24,7 @@ impl SwarmLoop {
         if !self.watch.has_changed(now) {
             return;
         }
+
         debug!("the network changed");
         self.outbox.must(NetworkEvent::Changed);
         self.poll_routes();
@@ -86,23 +87,28 @@ mod tests {
                 .request(OutboundId(link.0), link, channel, vec![1])
                 .unwrap();
         }
+
         driver.watch = Watch::of_another_network(start);
         let now = start + limits::WATCH_INTERVAL;
         driver.look_for_change(now);
         assert_eq!(events.try_recv(), Ok(NetworkEvent::Changed));
+
         driver.heard_from(&peers[1]);
         driver.give_up_silent_links(now);
         assert!(events.try_recv().is_err());
+
         driver.give_up_silent_links(now + limits::DOUBTED_ANSWER);
         assert_eq!(
             events.try_recv(),
             Ok(NetworkEvent::LinkDown { link: silent })
         );
+
         for link in [answering, asked_later] {
             driver
                 .request(OutboundId(link.0 + 10), link, Channel::Session, vec![1])
                 .unwrap();
         }
+
         driver.give_up_silent_links(Instant::now() + limits::DOUBTED_ANSWER);
         assert_eq!(
             events.try_recv(),

@@ -137,9 +137,11 @@ impl SwarmLoop {
                 return;
             }
         };
+
         if self.links.of_peer(&peer).is_some() {
             return;
         }
+
         let announced = dialled.is_some() || !self.outbox.is_overfull();
         let link = self.links.add(peer, announced, Instant::now());
         if announced {
@@ -197,6 +199,7 @@ impl SwarmLoop {
                 let Some(outbound_id) = self.settle(channel, request_id) else {
                     return;
                 };
+
                 let failed = |reason| NetworkEvent::Failed {
                     outbound_id,
                     reason,
@@ -215,6 +218,7 @@ impl SwarmLoop {
                 let Some(outbound_id) = self.settle(channel, request_id) else {
                     return;
                 };
+
                 self.watch.failed(Instant::now());
                 let reason = match error {
                     OutboundFailure::DialFailure => RequestFailure::Gone,
@@ -224,6 +228,7 @@ impl SwarmLoop {
                         RequestFailure::Broken
                     }
                 };
+
                 self.outbox.must(NetworkEvent::Failed {
                     outbound_id,
                     reason,
@@ -265,12 +270,14 @@ impl SwarmLoop {
         let Some(state) = self.links.of_peer(&peer).filter(|state| state.announced) else {
             return;
         };
+
         let link = state.link;
         state.used = now;
         if !state.protected && !state.asks.take(now) {
             debug!(link = link.0, "refused: a stranger asks too often");
             return;
         }
+
         let bytes = match frame {
             Frame::Whole(bytes) => bytes,
             Frame::TooLarge { announced_bytes } => {
@@ -287,10 +294,12 @@ impl SwarmLoop {
             }
             Frame::Refused => return,
         };
+
         if state.exchanges >= limits::WINDOW_EXCHANGES {
             debug!(link = link.0, "refused: the peer's window is full");
             return;
         }
+
         let exchange = Exchange(self.last_exchange + 1);
         let room = bytes.room.clone();
         if !self.outbox.may(NetworkEvent::Request {
@@ -302,6 +311,7 @@ impl SwarmLoop {
             debug!(link = link.0, "refused: the engine is behind");
             return;
         }
+
         state.exchanges += 1;
         self.last_exchange = exchange.0;
         self.by_request.insert((channel, request), exchange);
@@ -326,6 +336,7 @@ impl SwarmLoop {
         else {
             return;
         };
+
         let verdict = self.judge_hint(&propagation_source, message);
         let gossip = &mut self.swarm.behaviour_mut().gossip;
         // This returns false if gossipsub has already dropped the message, which is then not
@@ -339,6 +350,7 @@ impl SwarmLoop {
         let Some(state) = self.links.of_peer(peer) else {
             return MessageAcceptance::Ignore;
         };
+
         let heavy = !state.protected && state.hints.lacks(now) >= f64::from(limits::HINTS_HEAVY);
         if too_many && heavy && state.silent_until.is_none() {
             debug!(
@@ -352,6 +364,7 @@ impl SwarmLoop {
                 .set_application_score(peer, FLOOD_SCORE);
             return MessageAcceptance::Ignore;
         }
+
         if !state.hints.take(now) {
             if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX
                 && state.silent_until.is_none()
@@ -374,6 +387,7 @@ impl SwarmLoop {
             }
             return MessageAcceptance::Ignore;
         }
+
         match topic_number(&message.topic) {
             Some(topic) if message.data.len() == limits::HINT_BYTES => {
                 self.outbox.hint(topic, message.data);
@@ -425,9 +439,11 @@ mod tests {
             !Routes::now().lead_nowhere(),
             "this test needs a default route"
         );
+
         let (sender, _events) = mpsc::channel(8);
         let mut driver =
             SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+
         // Simulate the state between two networks.
         driver.routes = Routes::default();
         let address = "/ip4/192.168.7.7/tcp/1".parse().unwrap();
@@ -447,12 +463,14 @@ mod tests {
             !Routes::now().lead_nowhere(),
             "this test needs a default route"
         );
+
         let (sender, mut events) = mpsc::channel(8);
         let config = NetworkConfig {
             listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()],
             ..NetworkConfig::default()
         };
         let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
+
         // Simulate a machine that has just got its address and has no route yet.
         driver.routes = Routes::default();
         let outbound_id = OutboundId(1);

@@ -18,6 +18,7 @@ async fn a_pairing_and_a_session_request_are_answered_over_tcp_and_over_quic() {
             shop.answer(exchange, vec![2; size]).await;
             assert_eq!(alice.result(outbound_id).await, Ok(vec![2; size]));
         }
+
         let outbound_id = shop.request(back, Channel::Session, vec![3]).await;
         let (_, exchange, _, bytes) = alice.asked().await;
         alice.answer(exchange, bytes).await;

@@ -84,6 +84,7 @@ async fn two_persons_who_only_know_the_same_carrier_get_each_others_hints() {
         node.subscribe(&[topic]).await;
         carrier.link_up().await;
     }
+
     hint_arrives(&mut alice, &mut bob, 61).await;
     hint_arrives(&mut bob, &mut alice, 3).await;
 }
@@ -144,6 +145,7 @@ async fn a_carrier_listens_to_all_topics_at_once() {
     for number in 0..limits::MAIL_TOPICS {
         raw.publish(&format!("/allod/mail/{number:02}"), hint(u16::from(number)));
     }
+
     let hints = node.at_least_hints(limits::MAIL_TOPICS.into()).await;
     assert_eq!(
         hints,
@@ -164,15 +166,18 @@ async fn three_junk_hints_and_a_neighbour_is_not_heard_any_more() {
     let (mut node, _, raw) = carrier_and_raw().await;
     raw.publish(topic, hint(1));
     assert_eq!(node.next_hint().await, (1, 1));
+
     for size in sizes {
         raw.publish(topic, vec![7; size]);
     }
+
     raw.publish(topic, hint(2));
     assert_eq!(
         node.all_hints().await,
         [],
         "the good one is no longer believed"
     );
+
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed(topic).await;
     other.publish(topic, hint(3));
@@ -189,6 +194,7 @@ async fn messages_in_topics_we_never_wanted_are_not_ours_and_cost_no_trust() {
     for junk in 0..200u16 {
         raw.publish("/other", junk.to_be_bytes().to_vec());
     }
+
     raw.publish("/allod/mail/01", hint(1));
     assert_eq!(node.next_hint().await, (1, 1));
     assert!(node.all_hints().await.is_empty());
@@ -212,11 +218,13 @@ async fn hints_over_a_neighbours_rate_are_ignored_and_others_are_heard() {
     for mark in 0..burst * 2 {
         raw.publish("/allod/mail/01", hint(mark));
     }
+
     let heard = node.all_hints().await.len();
     let refilled = (started.elapsed().as_secs() as usize + 1) * limits::HINTS_PER_SECOND as usize;
     // Half of the event channel is reserved for other events, so a flood also loses some hints
     // within the rate.
     assert!(heard <= burst as usize + refilled, "{heard} heard");
+
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed("/allod/mail/02").await;
     other.publish("/allod/mail/02", hint(9));
@@ -230,6 +238,7 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
     let started = std::time::Instant::now();
     let mut far = Raw::connected(&node.addresses[0]).await;
     far.subscribe(topic.to_owned());
+
     // Repeat until the carrier knows of the subscriber.
     let mut tries = 0..100;
     while tokio::time::timeout(Duration::from_millis(100), far.hint())
@@ -241,10 +250,12 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
             hint(10_000 + tries.next().expect("passed on within ten seconds")),
         );
     }
+
     let burst = limits::HINTS_BURST as usize;
     for mark in 0..burst as u16 * 2 {
         loud.publish(topic, hint(mark));
     }
+
     node.all_hints().await;
     let refilled = (started.elapsed().as_secs() as usize + 1) * limits::HINTS_PER_SECOND as usize;
     let mut passed_on = 0;
@@ -282,6 +293,7 @@ async fn a_proven_peer_that_flooded_is_heard_again_after_a_while() {
     for mark in 0..(limits::HINTS_BURST + limits::HINTS_OVERDRAWN_MAX + 1000) as u16 {
         raw.publish("/allod/mail/01", hint(mark));
     }
+
     node.all_hints().await;
     let mut tries = 0..100;
     let again = async {
@@ -305,25 +317,30 @@ async fn a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced() {
         if proven {
             node.protect(link).await;
         }
+
         let flood = limits::HINTS_BURST + limits::HINTS_OVERDRAWN_MAX + 1000;
         for mark in 0..flood as u16 {
             raw.publish("/allod/mail/01", hint(mark));
         }
+
         if !proven {
             node.link_down(link).await;
             let next = Node::listening(&[]).await.dial(&node.addresses).await;
             assert_eq!(next, Err(DialFailure::Unreachable), "its address waits");
             continue;
         }
+
         node.all_hints().await;
         raw.publish("/allod/mail/02", hint(1));
         assert!(
             node.all_hints().await.is_empty(),
             "silent for a while, even within the rate"
         );
+
         let request = raw.request(Channel::Session, vec![1]).await;
         let (over, exchange, _, _) = node.asked().await;
         assert_eq!(over, link);
+
         node.answer(exchange, vec![2]).await;
         assert_eq!(
             raw.answer(request).await,
@@ -351,6 +368,7 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
     };
     let mut node = Node::seated(config, seats).await;
     let mut peers = Vec::new();
+
     // These are a quiet stranger, a loud stranger and an equally loud proven peer.
     for proven in [false, false, true] {
         let mut raw = Raw::connected(&node.addresses[0]).await;
@@ -361,9 +379,11 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
         raw.subscribed("/allod/mail/02").await;
         peers.push(raw);
     }
+
     let [few, heavy, proven] = &peers[..] else {
         unreachable!("three were made")
     };
+
     for (number, raw) in [heavy, proven].into_iter().enumerate() {
         for mark in 0..many as u16 {
             raw.publish("/allod/mail/01", hint(mark + number as u16 * 1_000));
@@ -375,11 +395,13 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
             .await;
         }
     }
+
     // From here on there are too many. A neighbour's own tokens come back with time, so on a slow
     // machine the stranger no longer counts as loud. It sends the rest of its burst at once.
     for mark in many..limits::HINTS_BURST {
         heavy.publish("/allod/mail/01", hint(mark as u16));
     }
+
     node.all_hints().await;
     heavy.publish("/allod/mail/02", hint(3));
     few.publish("/allod/mail/02", hint(1));
@@ -393,6 +415,7 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
                 .filter(|(topic, _)| *topic == 2),
         );
     }
+
     heard.sort_unstable();
     assert_eq!(heard, [(2, 1), (2, 2)]);
 }

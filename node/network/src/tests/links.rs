@@ -19,6 +19,7 @@ async fn a_dial_that_cannot_succeed_says_why() {
     let mut node = Node::listening(&[TCP]).await;
     let own = node.addresses.clone();
     assert_eq!(node.dial(&[]).await, Err(DialFailure::NoAddress));
+
     for nobodys in [
         "/dns4/example.org/tcp/0",
         "/ip4/0.0.0.0/tcp/1",
@@ -32,6 +33,7 @@ async fn a_dial_that_cannot_succeed_says_why() {
         );
     }
     assert_eq!(node.dial(&own).await, Err(DialFailure::Ourselves));
+
     let held = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = held.local_addr().unwrap().port();
     drop(held);
@@ -183,12 +185,14 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
         alice.protect(link).await;
         let back = shop.link_up().await;
         shop.protect(back).await;
+
         let answering = tokio::spawn(async move {
             loop {
                 let (_, exchange, _, bytes) = shop.asked().await;
                 shop.answer(exchange, bytes).await;
             }
         });
+
         // Keep requests queued, so that some are pending when the slower connection arrives. Those
         // over the window fail locally.
         let commands = alice.commands.clone();
@@ -206,6 +210,7 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
             }
         });
         slow.let_go();
+
         for _ in 0..1_000 {
             let broken = alice
                 .until("an answer", |event| match event {
@@ -219,6 +224,7 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
             assert_eq!(broken, None);
             alice.unread.clear();
         }
+
         flood.abort();
         answering.abort();
     }
@@ -314,6 +320,7 @@ async fn a_peer_that_restarts_under_a_new_key_is_a_new_link_at_the_old_address()
         alice.link_down(out).await;
         let gone = alice.request(out, Channel::Session, vec![1]).await;
         assert_eq!(alice.result(gone).await, Err(RequestFailure::Gone));
+
         let mut shop = restarted(&address).await;
         let again = alice
             .dial(&address)
@@ -341,6 +348,7 @@ async fn a_shutdown_flushes_the_last_answer_and_declines_the_rest() {
             Ok(1 << 20),
             "over {transport}"
         );
+
         let declined = alice.result(open).await;
         assert!(
             matches!(
@@ -504,6 +512,7 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
     let mut raw = Raw::connected(&node.addresses[0]).await;
     let link = node.link_up().await;
     let marked = b"SECRETMARK".repeat(10);
+
     for channel in [Channel::Pair, Channel::Session] {
         let over = raw.announce(channel, u32::MAX).await;
         assert_eq!(raw.answer(over).await, Ok(None));
@@ -512,6 +521,7 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
         node.answer(exchange, marked.clone()).await;
         assert_eq!(raw.answer(request).await, Ok(Some(marked.clone())));
     }
+
     node.send(NetworkCommand::Publish {
         topic: 1,
         bytes: marked.clone(),
@@ -520,6 +530,7 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
     for _ in 0..limits::STRANGER_REQUESTS_BURST * 2 {
         raw.announce(Channel::Session, u32::MAX).await;
     }
+
     node.send(NetworkCommand::Close { link }).await;
     node.link_down(link).await;
     let address = node.addresses[0].clone();
@@ -529,6 +540,7 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
         text.contains("over the cap"),
         "something was logged: {text}"
     );
+
     let peer = raw.node.to_string();
     let port = address.rsplit('/').next().unwrap().to_owned();
     for never in [

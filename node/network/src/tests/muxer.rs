@@ -41,6 +41,7 @@ async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
     for _ in 0..count {
         streams.push(poll_fn(|cx| muxer.poll_outbound_unpin(cx)).await.unwrap());
     }
+
     // Keep the node's streams open and unanswered, since dropping one would make its ping fail.
     let mut theirs = Vec::new();
     tokio::spawn(poll_fn(move |cx| {
@@ -54,6 +55,7 @@ async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
         }
         Poll::Pending
     }));
+
     for stream in &mut streams {
         let _ = stream.write_all(&HELLO[..1]).await;
         let _ = stream.flush().await;
@@ -86,6 +88,7 @@ async fn streams_that_never_agree_on_a_protocol_hide_no_other() {
     let mut last = streams.pop().unwrap();
     last.write_all(&HELLO[1..]).await.unwrap();
     last.flush().await.unwrap();
+
     // libp2p would drop the earlier streams after ten seconds.
     let mut heard = [0; HELLO.len()];
     let read = tokio::time::timeout(Duration::from_secs(5), last.read_exact(&mut heard)).await;
@@ -108,6 +111,7 @@ async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
         .unwrap()
         .await
         .unwrap();
+
     // Nothing here awaits, so the node reads nothing meanwhile. This measures how much a peer may
     // send at once.
     let mut streams = Vec::new();
@@ -115,6 +119,7 @@ async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
         streams.push(stream.unwrap());
     }
     assert_eq!(streams.len(), limits::QUIC_STREAMS as usize);
+
     let mut written = Vec::new();
     for stream in &mut streams {
         let mut bytes = 0;
@@ -148,6 +153,7 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
             streams,
             ..Seats::default()
         };
+
         let mut node = Node::seated(
             NetworkConfig {
                 listen,
@@ -157,6 +163,7 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
         )
         .await;
         let is_tcp = |address: &&String| address.contains("/tcp/");
+
         let here = node
             .addresses
             .iter()
@@ -174,6 +181,7 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
             peer.hold(Channel::Session, 1).await;
             stranger.hold(Channel::Session, 1).await;
         }
+
         node.link_down(link).await;
         assert_eq!(
             stranger
@@ -181,12 +189,14 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
                 .await,
             ()
         );
+
         let mut next = Node::listening(&[]).await;
         assert_eq!(
             next.dial(&node.addresses.clone()).await,
             Err(DialFailure::Unreachable),
             "{transport}: over any transport"
         );
+
         let request = peer.request(Channel::Pair, vec![1]).await;
         let (over, exchange, _, _) = node.asked().await;
         assert_eq!(

@@ -93,6 +93,7 @@ fn behaviour(key: &libp2p::identity::Keypair) -> RawBehaviour {
         });
     let gossip =
         gossipsub::Behaviour::new(MessageAuthenticity::Anonymous, config.build().unwrap()).unwrap();
+
     let exchanges = |name| {
         let config = rr::Config::default()
             .with_max_concurrent_streams(10_000)
@@ -104,6 +105,7 @@ fn behaviour(key: &libp2p::identity::Keypair) -> RawBehaviour {
         )
     };
     let identify = identify::Config::new("/raw".into(), key.public());
+
     RawBehaviour {
         identify: identify::Behaviour::new(identify),
         ping: ping::Behaviour::default(),
@@ -176,6 +178,7 @@ impl Raw {
             .build();
         let (orders, mut taken) = mpsc::unbounded_channel::<Order>();
         let (tell, noticed) = mpsc::unbounded_channel();
+
         tokio::spawn(async move {
             loop {
                 tokio::select! {
@@ -188,6 +191,7 @@ impl Raw {
                 }
             }
         });
+
         Self {
             orders,
             noticed,
@@ -232,6 +236,7 @@ impl Raw {
             self.unread.remove(at);
             return found;
         }
+
         let waited = tokio::time::timeout(DEADLINE, async {
             loop {
                 let noticed = self.noticed.recv().await.expect("the raw peer runs");
@@ -241,6 +246,7 @@ impl Raw {
                 self.unread.push_back(noticed);
             }
         });
+
         waited
             .await
             .unwrap_or_else(|_| panic!("not noticed; instead {:?}", self.unread))

@@ -46,6 +46,7 @@ async fn a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay() {
                 .unwrap(),
         );
     }
+
     let mut over = tokio::net::TcpStream::connect(("127.0.0.1", port))
         .await
         .unwrap();
@@ -54,6 +55,7 @@ async fn a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay() {
         .await
         .expect("cut at once");
     assert!(matches!(end, Ok(0) | Err(_)));
+
     for waiting in &silent {
         let state = waiting.try_read(&mut byte).map_err(|error| error.kind());
         assert_eq!(state, Err(std::io::ErrorKind::WouldBlock));
@@ -79,6 +81,7 @@ async fn handshakes_that_came_to_nothing_leave_their_places_to_others() {
         // The connection is closed, either cleanly or with an error.
         let _ = end.await.expect("in time");
     }
+
     let mut stranger = Node::listening(&[]).await;
     stranger
         .dial(&node.addresses)
@@ -147,6 +150,7 @@ async fn a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_i
         stranger.dial(&address).await.expect("there is a seat");
         links.push(node.link_up().await);
     }
+
     let last = strangers.last_mut().unwrap();
     // The dialler sees a connection that then ends. That is why only a hello resets the backoff.
     let link = last.dial(&address).await.expect("looks established");
@@ -162,6 +166,7 @@ async fn we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all() 
     for _ in 0..=limits::STRANGERS_OUT {
         listeners.push(Node::listening(&[TCP]).await);
     }
+
     let (over, within) = listeners.split_last().unwrap();
     let mut first = None;
     for listener in within {
@@ -172,6 +177,7 @@ async fn we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all() 
         first.get_or_insert(link);
     }
     assert_eq!(node.dial(&over.addresses).await, Err(DialFailure::Busy));
+
     let free = limits::STRANGERS_ALL - limits::STRANGERS_OUT;
     let mut inbound = dialers(free + 1).await;
     for stranger in &mut inbound[..free] {
@@ -181,6 +187,7 @@ async fn we_open_no_more_links_to_strangers_than_the_limit_and_no_more_in_all() 
             .expect("there is a seat");
         node.link_up().await;
     }
+
     let last = inbound.last_mut().unwrap();
     let link = last.dial(&node.addresses).await.expect("looks established");
     last.link_down(link).await;
@@ -207,6 +214,7 @@ async fn strangers_of_one_address_do_not_take_all_seats() {
     .await;
     let mut strangers = dialers(limits::STRANGERS_PER_ADDRESS + 1).await;
     let mut links = Vec::new();
+
     for stranger in &mut strangers[..limits::STRANGERS_PER_ADDRESS] {
         stranger
             .dial(&node.addresses)
@@ -214,6 +222,7 @@ async fn strangers_of_one_address_do_not_take_all_seats() {
             .expect("there is a seat");
         links.push(node.link_up().await);
     }
+
     let last = strangers.last_mut().unwrap();
     let link = last.dial(&node.addresses).await.expect("looks established");
     last.link_down(link).await;
@@ -237,6 +246,7 @@ async fn peers_behind_one_address_come_as_often_as_they_like_and_strangers_do_no
     };
     let mut node = Node::seated(config, seats).await;
     let mut peers = dialers(4).await;
+
     for peer in &mut peers {
         peer.dial(&node.addresses)
             .await
@@ -245,6 +255,7 @@ async fn peers_behind_one_address_come_as_often_as_they_like_and_strangers_do_no
         node.protect(link).await;
         node.settled().await;
     }
+
     let mut strangers = dialers(3).await;
     for stranger in &mut strangers[..2] {
         stranger
@@ -279,6 +290,7 @@ async fn proven_peers_too_have_an_end() {
         let link = node.link_up().await;
         node.protect(link).await;
     }
+
     let link = peers[3]
         .dial(&node.addresses)
         .await
@@ -296,6 +308,7 @@ async fn one_peer_has_three_connections_and_they_are_one_link() {
         raw.until(|noticed| matches!(noticed, Noticed::Up(_)).then_some(()))
             .await;
     }
+
     raw.dial(&node.addresses[0]);
     let left = raw
         .until(|noticed| match noticed {
@@ -304,6 +317,7 @@ async fn one_peer_has_three_connections_and_they_are_one_link() {
         })
         .await;
     assert_eq!(left, limits::CONNECTIONS_PER_PEER);
+
     let request = raw.request(Channel::Session, vec![1]).await;
     let (over, exchange, _, _) = node.asked().await;
     assert_eq!(over, link);
@@ -367,6 +381,7 @@ async fn a_second_connection_of_one_peer_gives_way_to_the_first_of_another() {
     let mut greedy = Raw::connected(&node.addresses[0]).await;
     let link = node.link_up().await;
     node.protect(link).await;
+
     // Once one of two further connections is refused, the other has the last seat.
     (0..2).for_each(|_| greedy.dial(&node.addresses[0]));
     greedy
@@ -374,6 +389,7 @@ async fn a_second_connection_of_one_peer_gives_way_to_the_first_of_another() {
         .await;
     let _customer = Raw::connected(&node.addresses[0]).await;
     assert_ne!(node.link_up().await, link);
+
     greedy
         .until(|noticed| matches!(noticed, Noticed::Down(1)).then_some(()))
         .await;

@@ -64,6 +64,7 @@ async fn a_frame_at_the_cap_passes_and_one_over_it_names_its_link_and_leaves_the
             let request = raw.request(channel, vec![5; cap]).await;
             let (_, exchange, _, bytes) = node.asked().await;
             assert_eq!(bytes.len(), cap);
+
             node.answer(exchange, vec![6; cap]).await;
             assert!(raw.answer(request).await == Ok(Some(vec![6; cap])));
             for announced in [cap as u32 + 1, u32::MAX] {
@@ -87,9 +88,11 @@ async fn our_own_message_over_the_cap_never_leaves() {
             Err(RequestFailure::TooLarge)
         );
     }
+
     let outbound_id = alice.request(out, Channel::Session, vec![1]).await;
     let (link, exchange, _, bytes) = shop.asked().await;
     assert_eq!((link, bytes), (back, vec![1]), "it is the first that comes");
+
     shop.answer(exchange, vec![0; frame_max_bytes(Channel::Session) + 1])
         .await;
     assert_eq!(
@@ -105,12 +108,14 @@ async fn the_seventeenth_request_of_ours_is_busy_until_one_is_answered() {
     for _ in 0..limits::WINDOW_REQUESTS {
         outbound_ids.push(alice.request(out, Channel::Session, vec![1]).await);
     }
+
     let over = alice.request(out, Channel::Pair, vec![1]).await;
     assert_eq!(
         alice.result(over).await,
         Err(RequestFailure::Busy),
         "both channels share the window"
     );
+
     let (_, exchange, _, _) = shop.asked().await;
     shop.answer(exchange, vec![2]).await;
     alice
@@ -135,10 +140,12 @@ async fn the_seventeenth_request_of_a_peer_is_refused_until_we_answered_one() {
     for _ in 0..limits::WINDOW_EXCHANGES {
         raw.request(Channel::Session, vec![1]).await;
     }
+
     let mut asked = Vec::new();
     for _ in 0..limits::WINDOW_EXCHANGES {
         asked.push(node.asked().await.1);
     }
+
     let over = raw.request(Channel::Session, vec![2]).await;
     assert_eq!(raw.answer(over).await, Ok(None));
     node.send(NetworkCommand::Refuse { exchange: asked[0] })
@@ -196,6 +203,7 @@ async fn a_stranger_that_asks_too_often_is_refused_and_a_proven_peer_is_not() {
         refused > limits::STRANGER_REQUESTS_BURST / 2,
         "only {refused} refused"
     );
+
     node.protect(link).await;
     for _ in 0..limits::STRANGER_REQUESTS_BURST * 2 {
         let request = raw.request(Channel::Session, vec![1]).await;
@@ -215,6 +223,7 @@ async fn what_a_stranger_announces_over_the_cap_counts_as_asked() {
         let over = raw.announce(Channel::Session, u32::MAX).await;
         assert_eq!(raw.answer(over).await, Ok(None));
     }
+
     node.settled().await;
     let told = node
         .unread
@@ -237,11 +246,13 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
         for _ in 0..fits + 3 {
             greedy.request(Channel::Session, vec![1; 1 << 20]).await;
         }
+
         let mut asked = Vec::new();
         for _ in 0..fits {
             asked.push(node.asked().await.1);
         }
         assert!(node.all_asked().await.is_empty());
+
         // Send from the same peer over the same connection, and from another peer.
         let mut other = Raw::connected(&node.addresses[0]).await;
         node.link_up().await;
@@ -252,12 +263,14 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
             assert_eq!(bytes.len(), limits::SESSION_OWN_BYTES);
             asked.push(exchange);
         }
+
         // Its own budget is used up too, so even one byte waits.
         let small = other.request(Channel::Session, vec![3]).await;
         assert!(node.all_asked().await.is_empty());
         node.answer(asked.pop().unwrap(), vec![]).await;
         let (_, exchange, _, bytes) = node.asked().await;
         assert_eq!(bytes, [3]);
+
         node.answer(exchange, vec![4]).await;
         assert_eq!(other.answer(small).await, Ok(Some(vec![4])));
         node.send(NetworkCommand::Refuse { exchange: asked[0] })
@@ -272,6 +285,7 @@ async fn slow_strangers_that_fill_the_strangers_room_do_not_hold_up_a_proven_pee
     for _ in 0..limits::SESSION_STREAMS {
         greedy.hold(Channel::Session, 1 << 20).await;
     }
+
     let mut friend = Raw::connected(&node.addresses[0]).await;
     let link = node.link_up().await;
     node.protect(link).await;
@@ -279,6 +293,7 @@ async fn slow_strangers_that_fill_the_strangers_room_do_not_hold_up_a_proven_pee
     friend
         .until(|noticed| matches!(noticed, Noticed::Up(_)).then_some(()))
         .await;
+
     // Send one over each of its connections, which libp2p uses in turn.
     for _ in 0..2 {
         let request = friend.request(Channel::Session, vec![7; 1 << 20]).await;
@@ -300,6 +315,7 @@ async fn a_proven_peer_that_announces_much_and_sends_nothing_holds_up_no_other()
                 .hold(Channel::Session, limits::SESSION_FRAME_MAX_BYTES as u32)
                 .await;
         }
+
         let mut friend = Raw::connected(&node.addresses[0]).await;
         let link = node.link_up().await;
         node.protect(link).await;
@@ -324,12 +340,14 @@ async fn frames_of_all_proven_peers_share_one_room() {
         node.protect(link).await;
         raws.push(raw);
     }
+
     node.settled().await;
     for raw in &raws {
         for _ in 0..limits::PEER_LONG_FRAMES {
             raw.request(Channel::Session, vec![1; 1 << 20]).await;
         }
     }
+
     let asked = node.all_asked().await;
     assert_eq!(asked.len(), fits);
     node.send(NetworkCommand::Refuse { exchange: asked[0] })
@@ -344,6 +362,7 @@ async fn what_a_stranger_sent_takes_its_room_until_the_engine_has_it_also_when_t
     for _ in 0..fits {
         raw.request(Channel::Session, vec![1; 1 << 20]).await;
     }
+
     let behind = node.untaken(fits).await;
     drop(raw);
     node.link_down(link).await;
@@ -364,6 +383,7 @@ async fn an_answer_takes_its_room_until_the_engine_has_it() {
         let (_, exchange, _, _) = shop.asked().await;
         shop.answer(exchange, vec![2; 1 << 20]).await;
     }
+
     let behind = alice.untaken(fits).await;
     let answered =
         |event: &NetworkEvent| matches!(event, NetworkEvent::Answered { .. }).then_some(());
@@ -383,11 +403,13 @@ async fn pairing_frames_have_a_small_room_for_each_peer() {
         raw.request(Channel::Pair, vec![1; limits::PAIR_FRAME_MAX_BYTES])
             .await;
     }
+
     let asked = node.all_asked().await;
     assert_eq!(
         asked.len(),
         limits::PAIR_OWN_BYTES / limits::PAIR_FRAME_MAX_BYTES
     );
+
     let other = Raw::connected(&node.addresses[0]).await;
     node.link_up().await;
     other
@@ -425,6 +447,7 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else {
         panic!("listens")
     };
+
     // Each of these causes an event that must not be dropped.
     let count = (limits::EVENTS_KEPT + limits::COMMANDS_WAITING * 2) as u64;
     let speaks = async {
@@ -438,6 +461,7 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
             commands.send(request).await.unwrap();
         }
     };
+
     tokio::time::timeout(DEADLINE, speaks)
         .await
         .expect("the driver never waits for the engine");
@@ -454,6 +478,7 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
             "in order, and nothing of the stranger between them"
         );
     }
+
     let link = stranger.dial(&addresses).await.expect("is let in now");
     assert!(
         matches!(events.recv().await, Some(NetworkEvent::LinkUp { .. })),
@@ -473,12 +498,14 @@ async fn an_engine_that_is_behind_costs_peers_a_refusal_and_no_link() {
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else {
         panic!("listens")
     };
+
     let mut raw = Raw::connected(&addresses[0]).await;
     // The engine takes no events, so its channel fills up and further requests are declined.
     let mut declined = 0;
     for _ in 0..6 {
         raw.request(Channel::Session, vec![1]).await;
     }
+
     while declined < 4 {
         raw.until(|noticed| {
             matches!(noticed, Noticed::Answer(_, bytes) if bytes.is_empty()).then_some(())
@@ -486,12 +513,14 @@ async fn an_engine_that_is_behind_costs_peers_a_refusal_and_no_link() {
         .await;
         declined += 1;
     }
+
     let mut exchange = None;
     while exchange.is_none() {
         if let NetworkEvent::Request { exchange: one, .. } = events.recv().await.unwrap() {
             exchange = Some(one);
         }
     }
+
     commands
         .send(NetworkCommand::Answer {
             exchange: exchange.unwrap(),
@@ -530,10 +559,12 @@ async fn a_request_without_an_answer_times_out_on_both_sides() {
         alice.result(outbound_id).await,
         Err(RequestFailure::Timeout | RequestFailure::Refused | RequestFailure::Broken)
     ));
+
     shop.answer(late, vec![2]).await;
     let outbound_id = alice.request(out, Channel::Session, vec![3]).await;
     let (_, exchange, _, bytes) = shop.asked().await;
     assert_eq!(bytes, [3]);
+
     shop.answer(exchange, vec![4]).await;
     assert_eq!(
         alice.result(outbound_id).await,

@@ -41,6 +41,7 @@ impl Wire {
                 tokio::spawn(carry(far_in, near_out, flag.clone()));
             }
         });
+
         Self {
             address: format!("/ip4/127.0.0.1/tcp/{own}"),
             open,
@@ -63,6 +64,7 @@ impl Wire {
             if gone.wait_for(|open| *open).await.is_err() {
                 return;
             }
+
             let mut caller = None;
             loop {
                 tokio::select! {
@@ -78,6 +80,7 @@ impl Wire {
                 }
             }
         });
+
         Self {
             address: format!("/ip4/127.0.0.1/udp/{own}/quic-v1"),
             open,

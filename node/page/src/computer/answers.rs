@@ -54,6 +54,7 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
             .first_of_month()
     };
     let is_held = item.fixed && loans.iter().any(|grant| lent_in(grant.from) == first);
+
     html! {
         li {
             (titled_row(answers::label(lang(), answer), msg!("page-have", count = lent.holders(&item.path).len())))

@@ -70,6 +70,7 @@ impl Week {
             .await?;
         let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
+
         let has = grants
             .iter()
             .flat_map(|grant| &grant.selectors)
@@ -121,6 +122,7 @@ impl Week {
                     ),
                     None => return None,
                 };
+
             let said = msg!(
                 id,
                 things = all_of(paths.into_iter().map(|path| mention_own(&[path]))),
@@ -130,6 +132,7 @@ impl Week {
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " (soft(reason)) }))
         };
+
         asks.iter()
             .filter_map(line)
             .sorted_by_key(|(at, _)| Reverse(*at))
@@ -173,6 +176,7 @@ async fn new(context: PageContext) -> PageResult {
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return form(&context, &FormData::of(&[("name", &name)]), None);
     };
+
     context
         .question(Tab::Companies, "agent-connect")
         .show(html! {
@@ -285,6 +289,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         context.preview(&agent.id, &has).await?
     };
     let days = week.days(&asks);
+
     context.screen(Tab::Companies, &name).show(html! {
         (back_to_companies())
         div.top {

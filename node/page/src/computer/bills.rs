@@ -48,6 +48,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
     if is_due {
         all.sort_by_cached_key(DocumentJson::due_day);
     }
+
     let is_narrowed = is_due || is_waiting || wanted.has("q") || wanted.has("company");
     let count = all.len();
     let title = match wanted.some("q") {
@@ -61,6 +62,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
     } else {
         Markup::default()
     };
+
     context.screen(Tab::Bills, "documents-place").show(html! {
         div.top {
             h1 { (title) }
@@ -100,6 +102,7 @@ fn is_only_claimed(one: &DocumentJson) -> bool {
             BillWarning::AccountChanged | BillWarning::UnknownAccount
         )
     };
+
     // A paper that asks for no money gets no warning, whoever sent it.
     let is_unjudged = !one.is_bill_or_credit()
         && (one.amount.is_none() || one.subtype == Some(Subtype::PriceNotice))
@@ -129,6 +132,7 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
             .into_iter()
             .flatten()
             .map(|fact| bdi(fact));
+
         html! {
             div.row {
                 span.name { (link_to(one.path(), one.heading())) }
@@ -158,6 +162,7 @@ async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Mark
         .flat_map(DocumentJson::waiting_ids)
         .map(|id| ("document", id))
         .collect();
+
     Ok(html! {
         section.part {
             p {
@@ -316,6 +321,7 @@ fn correction(
         (None, Some(amount)) if matches!(name, "amount" | "payable") => locale().amount(amount),
         (None, value) => value.unwrap_or_default().to_owned(),
     };
+
     let choice = |name, options: &[&str]| {
         let options = options
             .iter()
@@ -324,6 +330,7 @@ fn correction(
             .options(options)
             .selected(value(name))
     };
+
     html! {
         details #correct open[has_guesses || refused.is_some()] {
             (summary_line("documents-correct"))
@@ -363,6 +370,7 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
             Some((&sent, say_text("documents-bad-amount"))),
         );
     };
+
     let values = taken
         .into_iter()
         .filter(|(name, value)| value != one.value(name).unwrap_or_default())
@@ -399,6 +407,7 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
     if !sent.has("then") {
         return Ok(context.done(one.path(), said));
     }
+
     // The bill has left the screen that comes next, so the way back stands in the message.
     let said = html! {
         (succeeded(said))
@@ -463,6 +472,7 @@ pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, Pa
     {
         return Ok(Markup::default());
     }
+
     let one = context
         .call_if_any(ShowDocument::new(id_of(record)))
         .await?;

@@ -67,6 +67,7 @@ async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> Pag
         context.said = Some(failed("wishes-page-yearly-wrong"));
         return comparison::show(context, id, Some(sent.one("kwh"))).await;
     };
+
     context
         .call(SetFields::new(vec![SetItemJson::new(
             YEARLY_KWH,

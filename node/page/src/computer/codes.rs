@@ -48,6 +48,7 @@ async fn list(context: PageContext) -> PageResult {
     if codes.is_empty() {
         return form(&context, &FormData::default(), None);
     }
+
     context.screen(Tab::Customers, "page-place-code").show(html! {
         div.top {
             h1 { (say("page-code-title")) }
@@ -102,6 +103,7 @@ fn request(code: &CodeJson) -> Markup {
     let Some(ask) = &code.ask else {
         return paragraph("page-code-asks-nothing");
     };
+
     let named = |selectors| all_names(labels(&locale(), selectors));
     let purpose = format!("purpose-{}", ask.purpose);
     let lasts = match (ask.lasts_s, time(&ask.until)) {
@@ -155,6 +157,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         Err(id) => return form(&context, &sent, Some(say(id))),
     };
     let lasts_s = days.map(|days| u64::from(days) * DAY_S);
+
     let ask = PlannedAskJson {
         selectors,
         optional,
@@ -163,6 +166,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         lasts_s,
         ..PlannedAskJson::default()
     };
+
     match context
         .try_call(AddCode::new().ask(ask).app(sent.some("app")))
         .await
@@ -177,6 +181,7 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
     let Some(code) = one(&context, &id).await? else {
         return Ok(nothing_there(context).await);
     };
+
     let status = context.call(ShowStatus::new().brief(true)).await?;
     context.question(Tab::Customers, "page-place-code").show(html! {
         (back("/code", "page-place-code"))

@@ -62,6 +62,7 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
     let offered = USUAL
         .iter()
         .filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
+
     Ok(html! {
         section.part #folders {
             (subheading("page-collect-title"))

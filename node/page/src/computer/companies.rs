@@ -145,6 +145,7 @@ pub fn summary(one: &CompanyJson) -> Markup {
             .collect();
         html! { @if !names.is_empty() { (msg!(id, things = some_of(&names))) " " } }
     };
+
     html! {
         @if !counts.is_empty() { (all_of(counts.into_iter().map(|(id, count)| msg!(id, count)))) ". " }
         (sentence("page-register-has", true)) (sentence("page-register-may-have", false))
@@ -244,6 +245,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
         ("page-having-title", count)
     };
     let title = say_text(msg!(id, count, thing = name));
+
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         div.top {
@@ -308,6 +310,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .collect();
     new.sort_by_key(|one| Reverse(&one.first));
     let several = msg!("page-register-news", count = new.len());
+
     // The notification names no company. Others may see it, and a clinic's name would reveal too
     // much.
     let notice = say_text(several.clone()) + ".";

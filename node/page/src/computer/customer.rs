@@ -165,6 +165,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
     let mut grants = context.all(ListGrants::new().peer(&peer.id)).await?;
     let name = &peer.peer;
+
     // The newest come first.
     grants.reverse();
     let held = grants
@@ -179,6 +180,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let lent = loans.iter().flat_map(|loan| &loan.selectors).collect_vec();
     let count = things::of_selectors(&locale(), &lent).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
+
     context.screen(Tab::Customers, name).show(html! {
         (back("/customers", "page-place-customers"))
         div.top {
@@ -343,6 +345,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let Some(wanted) = sent.some("purpose") else {
         return Ok(context.tell(&here, "page-asking-no-purpose"));
     };
+
     // It is taken before the values, so that a change in between is not missed.
     let digest = loans_digest(&context, &peer, wanted).await?;
     let refresh = Url::new(&below(&peer, "values"))
@@ -363,6 +366,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
     let mut fields = Vec::new();
     let mut lent_once = BTreeMap::<_, Vec<String>>::new();
+
     for one in values.into_iter().take(VALUES_SHOWN) {
         if let Some(at) = time(&one.as_of) {
             lent_once.entry(at).or_default().push(one.path.clone());
@@ -374,6 +378,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
             ..FieldJson::default()
         });
     }
+
     let things = of_fields(&locale(), &things::in_order(&fields));
     context.question(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
@@ -415,6 +420,7 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
         systems = all_names(waits_for),
         count = waits_for.len()
     );
+
     html! {
         @if !ended.is_empty() || !waits_for.is_empty() {
             section.part #ended {
@@ -491,6 +497,7 @@ fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
         .records
         .iter()
         .filter(|fields| fields.first().is_some_and(|first| !is_shown_above(first)));
+
     html! {
         @if others.clone().next().is_some() || dealings.record_count > dealings.records.len() as u64 {
             section.part #records {

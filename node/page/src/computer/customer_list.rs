@@ -101,6 +101,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     if who.is_empty() {
         return Ok(context.tell(&up, "customer-list-type-who"));
     }
+
     let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
     let values = things::in_order(&fields)
         .iter()

@@ -47,6 +47,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     if purpose.is_some() && context.is_refresh() {
         return refresh_values(&context, &asked).await;
     }
+
     let request = ListCustomers::new()
         .search(search)
         .purpose(purpose)
@@ -68,6 +69,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         && context.is_complete()
         && !table.partial;
     let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
+
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         div.top data-refresh=[refresh.as_ref().map(Url::as_str)] {
             @if table.partial { (still_reading(&context, "starting-table")) } @else { h1 { (title) } }
@@ -259,6 +261,7 @@ fn lent(loan: &ListedLoanJson) -> Markup {
         &locale(),
         selectors.zip(fields.iter().map(Option::as_ref)).collect(),
     );
+
     html! {
         @if values.is_empty() {
             p { (some_names(labels(&locale(), &loan.selectors))) }

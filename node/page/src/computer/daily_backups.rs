@@ -98,6 +98,7 @@ pub async fn reminder(context: &PageContext) -> Markup {
     if context.page.host().is_demo() {
         return Markup::default();
     }
+
     let backups = context.try_call(ShowBackups::new()).await.ok();
     let is_at_market = |backups: &BackupsJson| {
         backups
@@ -108,6 +109,7 @@ pub async fn reminder(context: &PageContext) -> Markup {
     let last = backups
         .filter(|backups| !context.page.host().is_of_shard() && !is_at_market(backups))
         .map(|backups| time(&backups.last));
+
     let said = match last {
         Some(None) => say("backups-today-none"),
         Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => {

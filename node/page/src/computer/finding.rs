@@ -85,6 +85,7 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
     } else if !files.is_empty() && stopped.is_empty() {
         return Ok(context.tell("/companies/find", failed("page-find-no-mail")));
     }
+
     if let Some((name, why)) = stopped.first() {
         return Ok(context.tell("/companies/find", late(locale().stopped(name, *why))));
     }
@@ -99,6 +100,7 @@ async fn found(context: PageContext) -> PageResult {
     let (paid, mut writing): (Vec<_>, Vec<_>) = known.partition(|one| one.bank.is_some());
     writing.retain(|one| !one.mail.is_empty());
     let count = paid.len() + writing.len();
+
     // A company with a note of the user is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == [KnownBy::Mail]);
     writing.sort_by_cached_key(|one| Reverse(one.mails()));
@@ -170,10 +172,12 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
     {
         context.call(RemoveCompany::new(name)).await?;
     }
+
     context.say_next(succeeded(msg!("page-found-kept", count = kept.len())));
     let Ok(skipped) = sent.one("skipped").parse::<u32>() else {
         return Ok(go("/companies"));
     };
+
     Ok(go(format!(
         "/companies/found?skip={}",
         skipped as usize + kept.len()
@@ -202,6 +206,7 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
     let may_be_french = country.is_empty() || country::code(country) == Some("fr");
+
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (headline(title.render()))
@@ -297,6 +302,7 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
             (who.company, [who.email, who.address, who.web])
         }
     };
+
     let shown = if name.is_empty() {
         company
     } else {
@@ -323,6 +329,7 @@ fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> PageResult {
         .checked(name == wrong)
     };
     let shown = sent.one_or("name", known);
+
     let (title, up) = match known {
         "" => (say_text("page-register-add-title"), "/companies".to_owned()),
         name => (
@@ -373,6 +380,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         .lines()
         .filter(|line| !line.trim().is_empty())
         .collect();
+
     if let Ok(company) = &added
         && !has.is_empty()
     {
@@ -380,6 +388,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
             .try_call(NoteCompany::new(&company.who.id, has))
             .await;
     }
+
     match added {
         Ok(CompanyJson { who, .. }) => {
             let id = if is_new {

@@ -87,6 +87,7 @@ async fn language(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
+
     let locales: Vec<_> = Lang::iter()
         .map(|lang| (lang.as_str(), Locale::new(lang)))
         .collect();
@@ -132,6 +133,7 @@ async fn who(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
+
     let content = html! {
         (back("/first", "page-first-language-word"))
         (headline("page-first-who"))
@@ -198,6 +200,7 @@ async fn named(context: PageContext, sent: FormData) -> Response {
         (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
         _ => {}
     }
+
     go(if sent.has("try") {
         "/first/try"
     } else {
@@ -209,6 +212,7 @@ async fn passphrase(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
+
     let content = html! {
         (back("/first/name", "page-first-your-name"))
         (context.said_first())
@@ -247,6 +251,7 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     let Stage::Asking { name, .. } = &*stage else {
         return Ok(());
     };
+
     let home = page.home().to_owned();
     let name = name.clone();
     let kind = if page.is_company() {
@@ -260,6 +265,7 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
         kind,
         passphrase: Some(passphrase.clone()),
     })?;
+
     if let Stage::Asking { made, .. } = mem::take(&mut *stage) {
         *stage = Stage::Words {
             asked: three_of_24(),
@@ -326,9 +332,11 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         else {
             return go("/");
         };
+
         sent.one("folder").clone_into(folder);
         recovery::are_right(&shown.phrase, *asked, &sent).then(|| mem::take(&mut *stage))
     };
+
     let Some(Stage::Words {
         home,
         passphrase,
@@ -339,9 +347,11 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
     else {
         return context.tell("/first/check", "page-first-check-wrong");
     };
+
     if let Err(failure) = home.finish() {
         return screen("Allod".to_owned(), &why_failed(failure));
     }
+
     start(&context, made, passphrase.clone()).await;
     let keyring_failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
     let brought = match trial::take(&context) {
@@ -427,6 +437,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     };
     let home = context.page.home().to_owned();
     let passphrase = Some(typed.clone());
+
     let work = move || {
         let phrase = Zeroizing::new(sent.exact("words").to_owned());
         allod_home::restore(
@@ -440,6 +451,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             },
         )
     };
+
     match spawn_blocking(work).await {
         Ok(Ok((about, _))) => {
             let stage = mem::take(&mut *context.page.first().stage());

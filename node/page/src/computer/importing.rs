@@ -166,6 +166,7 @@ async fn how(context: PageContext, export: String) -> PageResult {
     if !EXPORTS.contains(&export.as_str()) {
         return Ok(go("/import"));
     }
+
     let title = say_text(format!("import-from-{export}"));
     let steps = say_text(format!("import-how-{export}"));
     context.question(Tab::Data, &title).show(html! {
@@ -205,6 +206,7 @@ async fn read(context: PageContext, form: Request) -> PageResult {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
+
     let is_question = matches!(&outcomes[..], [only] if only.waits());
     *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
     Ok(go(if is_question {
@@ -243,6 +245,7 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
         let read = Err(locale().stopped(&name, why));
         outcomes.push(Outcome::new(name, read));
     }
+
     let kind = Some(&upload.kind).filter(|kind| !kind.is_empty());
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
@@ -262,6 +265,7 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
             ..outcome
         });
     }
+
     if let Some((name, survey)) = upload.mail {
         let read = Ok(send_survey(
             context.page.client(),
@@ -316,6 +320,7 @@ async fn send(
     let contradicts =
         matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request));
+
     let (understood, read) = match answer {
         Ok(answer) if bytes.len() <= CORRECTED_MAX_BYTES => (answer.table.clone(), Ok(answer)),
         Ok(answer) => (None, Ok(answer)),
@@ -427,6 +432,7 @@ async fn held(context: PageContext) -> PageResult {
     let Some(first) = all.first() else {
         return Ok(go("/import"));
     };
+
     let peers = all
         .iter()
         .flat_map(|held| &held.peers)
@@ -483,9 +489,11 @@ async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
             .collect_vec();
         context.call(SetFields::new(items)).await?;
     }
+
     for held in gone {
         context.call(RemovePath::new(held.path)).await?;
     }
+
     for answer in locked(&context.page.kept::<LastUpload>().outcomes)
         .iter_mut()
         .flat_map(|outcome| &mut outcome.read)
@@ -500,12 +508,14 @@ async fn done(context: PageContext) -> PageResult {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
+
     if let Some((place, waiting)) = outcomes
         .iter()
         .find_position(|outcome| outcome.list.is_some())
     {
         return list::ask(&context, place, waiting);
     }
+
     let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
     let read = answers().count();
     let new = answers().map(|answer| answer.new).sum::<u64>();
@@ -518,6 +528,7 @@ async fn done(context: PageContext) -> PageResult {
             .as_ref()
             .is_ok_and(|answer| answer.originals.is_some())
     });
+
     let title = match &outcomes[..] {
         [only] if only.waits() => msg!("page-table-waits", file = &only.name),
         [
@@ -528,6 +539,7 @@ async fn done(context: PageContext) -> PageResult {
         [_] => msg!("page-import-new", count = new),
         several => msg!("page-import-files", read, count = several.len()),
     };
+
     let papers = answers()
         .filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper))
         .count();
@@ -538,6 +550,7 @@ async fn done(context: PageContext) -> PageResult {
     } else {
         headline(title)
     };
+
     context.screen(Tab::Data, "page-import-title").show(html! {
         (back("/import", "page-import-title"))
         (top)
@@ -655,6 +668,7 @@ fn count_line(
     if count > 4 && !names.is_empty() {
         names.push(say(msg!("page-others", count = count - names.len() as u64)));
     }
+
     let first = if state == Some(BroughtState::New) {
         answer.brought.first()
     } else {

@@ -45,6 +45,7 @@ async fn year(context: PageContext) -> PageResult {
         .iter()
         .any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
     let unknown = unknown_payees(&context).await?;
+
     context.screen(Tab::Data, "insights-place").show(html! {
         div.top {
             h1 { (say("insights-title")) }
@@ -91,6 +92,7 @@ fn usage(series: &Series<'_>) -> Markup {
         note: None,
         written: &written,
     };
+
     html! {
         section.part {
             h2 { (used(&locale(), series.group, written(periods[&last]), last)) }
@@ -143,6 +145,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
             .into(),
     };
     let written = |amount| measure(&locale(), amount, series.unit);
+
     let chart = Chart {
         caption: say_text(msg!(
             "insights-used-by-month",
@@ -161,6 +164,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
         average: None,
         written: &written,
     };
+
     let has_pairs = chart
         .columns
         .iter()
@@ -170,6 +174,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
     } else {
         readings::chart(series, SumPeriod::Month)
     };
+
     html! {
         section.part { (subheading("insights-health-by-month")) (chart) }
         section.part {

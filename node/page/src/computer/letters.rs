@@ -135,6 +135,7 @@ async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     if !step.what.is_letter() {
         return Ok(go(&home));
     }
+
     let view = load(&context, &id).await?;
     let is_mailed = step.by == Some(Medium::Email)
         && view
@@ -148,6 +149,7 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
     let view = load(&context, &id).await?;
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
+
     // A mail has its own day, so the form hides that field while one is chosen.
     let step = match sent.some("reply") {
         Some(reply) => step_of(&id, &sent).reply(reply).on(""),
@@ -207,6 +209,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
+
     let asked = standing::asked(proceeding);
     let worded = |id| wording::say(view, lang, id, standing.due).render();
     let is_compared = matches!(
@@ -224,6 +227,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     };
     let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
+
     let title = if is_compared && found > 0 && asked.len() > 1 {
         say_text(msg!(
             "letter-compared",
@@ -234,6 +238,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     } else {
         wording::title(view, lang)
     };
+
     context.screen(Tab::Companies, &title).response(html! {
         (way_back(view))
         div.top {
@@ -306,6 +311,7 @@ fn ending(context: &PageContext, view: &LetterJson) -> Markup {
     let Some(ending) = wording::ending(view, lang()) else {
         return html! {};
     };
+
     let day = standing::last_day(proceeding, view.standing.today)
         .map(String::from)
         .unwrap_or_default();
@@ -364,6 +370,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
         .flat_map(|step| &step.found.things)
         .map(String::as_str)
         .collect();
+
     html! {
         (ledger(&asked, |one| html! {
             div.row {
@@ -422,6 +429,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
             .into_iter()
             .filter(|mail| proceeding.offers(mail)),
     );
+
     // A mail that a stranger may have written is never chosen for the user.
     let likely = mails
         .iter()
@@ -433,6 +441,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
         }
         (Field::date("on", "letter-answer-on", &String::from(view.standing.today)))
     };
+
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "answer"))) {
             @if mails.is_empty() { (by_hand) } @else {
@@ -480,6 +489,7 @@ fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
             }
         }
     };
+
     html! {
         details { summary { (worded(&format!("letter-if-{word}"))) } (step_form(context, view, what, button, fields)) }
     }

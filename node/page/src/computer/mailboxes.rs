@@ -68,6 +68,7 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
     } else {
         ("page-mailbox-lead-after", "page-mailbox-another")
     };
+
     context.screen(Tab::Data, "page-mailbox-title").show(html! {
         (back("/import", "page-data-import"))
         (heading("page-mailbox-title", lead))
@@ -182,6 +183,7 @@ fn ask_password(
             .dedup()
             .map(|host| bold(bdi(host))),
     );
+
     let label = if servers.app_password {
         "page-mailbox-app-password"
     } else {
@@ -197,6 +199,7 @@ fn ask_password(
         (Field::text("user", "page-mailbox-user", &servers.user))
     };
     let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
+
     context.question(Tab::Data, "page-mailbox-add").response(html! {
         (back(HERE, "page-mailbox-title"))
         div.top {
@@ -245,6 +248,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         }
         Err(error) => refusal(&context, &error)?,
     };
+
     let typed = MailServersJson {
         mailbox: mailbox.into(),
         imap: imap.into(),
@@ -253,6 +257,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         app_password: sent.has("app"),
         connected,
     };
+
     Ok(ask_password(
         &context,
         &typed,
@@ -311,6 +316,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         }
         item.notice("page-mailbox-notice", "page-mailbox-notice-line")
     };
+
     Ok(mailboxes
         .iter()
         .filter(|one| one.state.is_failing())

@@ -40,10 +40,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     ) {
         return Ok(Vec::new());
     }
+
     let view = reader.call(ShowMove::new()).await?;
     if !view.stage.is_pending() && view.open().next().is_none() {
         return Ok(Vec::new());
     }
+
     let title = moving::title(&view, lang());
     let status = moving::status(&view);
     let only_waits = view.stage == MoveStage::Waiting && view.open().next().is_none();
@@ -63,6 +65,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     )
     .cause(format!("{:?}", view.stage))
     .lasting();
+
     // What is left after moving day has no deadline, and must not stand above a bill that has one.
     if let Some(day) = view
         .day
@@ -73,6 +76,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             item = item.end(msg!("moving-planned-for", date = locale().date_text(day.0)));
         }
     }
+
     let is_news = view.stage.is_on_hold() || view.stage.has_moved();
     Ok(vec![if is_news {
         item.notice(title, status)
@@ -209,11 +213,13 @@ fn fields(view: &MoveJson, sent: &FormData) -> Markup {
     {
         planned.insert("on".to_owned(), day.into());
     }
+
     if let Some(country) = view.current.get("country") {
         planned
             .entry("country".to_owned())
             .or_insert_with(|| country.clone());
     }
+
     let value = |name: &str| {
         if is_back(sent) {
             sent.one(name)
@@ -275,6 +281,7 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
     if all.is_empty() || view.stage == MoveStage::Cancelled {
         return Ok(html! {});
     }
+
     let names = context.paged(&all);
     let has_moved = view.stage.has_moved();
     let peers = if has_moved {
@@ -283,6 +290,7 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
         Vec::new()
     };
     let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
+
     // No event reports that a company has received a value.
     let is_on_its_way = peers
         .iter()
@@ -319,6 +327,7 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
     if !matches!(view.stage, MoveStage::Waiting | MoveStage::Moved) {
         return Ok(html! {});
     }
+
     let mut wishes = context.items(ListWishes::new()).await?;
     wishes.retain(|wish| {
         let is_confirmed = |stage| matches!(stage, SwitchStage::Confirmed | SwitchStage::Done);
@@ -326,6 +335,7 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
             one.replaces.is_some() && one.stage.known().is_some_and(is_confirmed)
         })
     });
+
     // A seller that runs Allod is connected, and is on the list if it has the address.
     let typed = wishes
         .iter()
@@ -336,6 +346,7 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
             .iter()
             .any(|task| key(&task.company) == key(name))
     };
+
     Ok(html! {
         @for choice in typed.filter(|choice| !is_listed(&choice.from)) {
             (context.part_form(PATH, html! {
@@ -369,6 +380,7 @@ fn checklist(
             )
         })
     };
+
     html! {
         div.stack #todo {
             @for group in open.chunk_by(|one, next| one.role == next.role) {
@@ -419,6 +431,7 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: b
     let tick = |value: &str, text: &'static str| {
         html! { button.plain name="tick" value=(value) { (with_unseen(text, name)) } }
     };
+
     html! {
         div.row {
             b {

@@ -72,6 +72,7 @@ impl Rate {
                 ..rate
             }]);
         };
+
         let during = |range: HourRange| {
             let (from, to) = range
                 .to_string()
@@ -84,6 +85,7 @@ impl Rate {
                 ..rate.clone()
             }
         };
+
         Some(
             HourRange::parse_all(hours)?
                 .into_iter()

@@ -45,6 +45,7 @@ async fn payments(context: PageContext) -> PageResult {
         since: end("since"),
         until: end("until"),
     };
+
     // After unlocking, this shows the waiting screen until the books are made.
     indexed(&context, ListPayments::new().limit(1)).await?;
     let [company, payee, contract, category, currency] =
@@ -57,6 +58,7 @@ async fn payments(context: PageContext) -> PageResult {
         currency,
         ..period.list_payments()
     };
+
     let (found, refusal) = match context
         .try_call(request.after(context.skipped()).limit(ROWS))
         .await
@@ -81,6 +83,7 @@ async fn payments(context: PageContext) -> PageResult {
         Flow::Income => "payments-note-income",
         Flow::LeftOut => "insights-left-out-guessed",
     };
+
     context.screen(Tab::Data, "insights-column-payments").show(html! {
         (back(period.insights(), "insights-place"))
         div.top {
@@ -171,6 +174,7 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
     } else {
         "payee"
     };
+
     html! {
         details open[is_open] {
             (summary_line("payments-choose"))
@@ -197,6 +201,7 @@ pub async fn of_records(
         .map(|one| text_in(&one.fields, "date").parse())
         .try_collect()
         .unwrap_or_default();
+
     // A time may fall on another day here than where it was written.
     let since = days.iter().min().and_then(|day| day.yesterday().ok());
     let period = Period {
@@ -222,6 +227,7 @@ pub async fn of_records(
             label: label(["counterparty", "description"].map(text)),
         }
     };
+
     Ok(table(
         context,
         "payments-caption-all",

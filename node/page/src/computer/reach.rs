@@ -28,6 +28,7 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
     if context.page.host().is_demo() {
         return Markup::default();
     }
+
     let problem = router_problem(status);
     html! {
         @if status.reach == NodeReach::None || problem.is_some() {
@@ -80,6 +81,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
     let Some(outside) = &status.outside else {
         return Ok(crate::framework::go("/settings"));
     };
+
     let ours = context.items(ListMarkets::new()).await?;
     let address = place(&status.announce);
     let port = outside
@@ -116,6 +118,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
             }
         }
     };
+
     if here == IN_SETUP {
         let content = html! {
             (context.said_first())
@@ -130,6 +133,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
         };
         return Ok(bare(StatusCode::OK, "reach-first-title", &content));
     }
+
     context.screen(Tab::Settings, "reach-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("reach-title", known(&status)))
@@ -187,6 +191,7 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
                 succeeded(msg!("markets-added", market = &market))
             }),
     };
+
     match outcome {
         Ok(said) => Ok(context.tell(if here == IN_SETUP { "/" } else { here }, said)),
         Err(error) => {

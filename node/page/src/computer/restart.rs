@@ -65,6 +65,7 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
     } else {
         (!page.set_keyring(None).await).then_some("page-keyring-stays")
     };
+
     Ok(context.tell(
         "/settings",
         html! {

@@ -32,11 +32,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
         return Ok(items);
     };
+
     let key = NewKey::of(reader).await?;
     if key == NewKey::Unpublished {
         items
             .push(Item::new(Rank::Overdue, "review-publish", SITE, "review-publish-why").lasting());
     }
+
     // Some customers never come back, so the owner can hide this until the next restore.
     let count = Item::new(Rank::Waits, count_of(&customers), HERE, key.outlook());
     items.push(count.cause(customers.restored.0.as_millis()));
@@ -120,6 +122,7 @@ async fn show(context: PageContext) -> PageResult {
             } }
         }
     };
+
     let title = if waiting.is_empty() {
         "review-done"
     } else {

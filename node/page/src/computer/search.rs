@@ -49,6 +49,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     };
     let count = screens.len() + found.len();
     let is_all = answer.items.len() < LINES;
+
     context.screen(Tab::Data, words.to_owned()).show(html! {
         (back("/data", "page-place-data"))
         (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
@@ -100,10 +101,12 @@ pub fn hits(value: &str, words: &str) -> Markup {
         .next()
         .unwrap_or_default()
         .to_lowercase();
+
     // The offsets only fit the original if lowercasing kept its length.
     if lower.len() != shown.len() || first.is_empty() {
         return html! { (shown) };
     }
+
     match lower.find(&first) {
         Some(start)
             if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) =>

@@ -253,6 +253,7 @@ fn criterion(one: &Criterion) -> Markup {
     let Some(answer) = ComputedAnswer::parse(&one.answer) else {
         return Markup::default();
     };
+
     let bounds = one
         .bounds()
         .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
@@ -273,6 +274,7 @@ async fn new(context: PageContext, asked: FormData) -> PageResult {
     if let Some(category) = Category::parse(asked.one("category")) {
         return writing(&context, None, category, &form::empty(&selling, ""), None);
     }
+
     context.question(Tab::Offers, "offers-write").show(html! {
         (back(OFFERS, "offers-place-standing"))
         form.part action="/shop/offers/new" {
@@ -307,6 +309,7 @@ fn writing(
         Some(former) => ("offers-change", path(&former.offer).word("change")),
         None => ("offers-write", path("new")),
     };
+
     context.question(Tab::Offers, title).bad_request_if(wrong.is_some()).show(html! {
         (back(OFFERS, "offers-place-standing"))
         div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
@@ -365,12 +368,14 @@ async fn publish(
     {
         return again(Mistake::at("name", "offers-wrong-taken"));
     }
+
     let Some(file) = draft::file(category, sent, rest_of(former)) else {
         return again(form::mistake("hours", ""));
     };
     if file.areas.is_none() {
         return again(form::mistake("areas", ""));
     }
+
     let offer = match context.try_call(PublishOffer::new(file.to_json())).await {
         Ok(offer) => offer,
         Err(error) => return again(form::refused(context, &error)?),

@@ -29,6 +29,7 @@ pub async fn today(context: &PageContext) -> PageResult {
         review::news(&reader),
         selling::news::today(&reader)
     );
+
     let (mut items, of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
         waiting.map_err(|error| context.trouble(&error))?;
     let (of_checks, no_backup) = checks::on_today(context).await?;
@@ -38,9 +39,11 @@ pub async fn today(context: &PageContext) -> PageResult {
     for id in &known.asks {
         asks.push(from_its_shard(context, id, ShowAsk::new(id)).await?.1.ask);
     }
+
     for id in &known.doubted {
         doubted.push(from_its_shard(context, id, ShowPeer::new(id)).await?);
     }
+
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
     items.extend(
         [
@@ -54,6 +57,7 @@ pub async fn today(context: &PageContext) -> PageResult {
         .flatten()
         .chain(wishes),
     );
+
     items.extend(
         crate::threads::news(&reader)
             .await
@@ -63,6 +67,7 @@ pub async fn today(context: &PageContext) -> PageResult {
     let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
     let is_new = is_new && agenda.is_empty() && context.is_complete() && !known.partial;
+
     context.screen(Tab::Today, "page-place-today").show(html! {
         div.top {
             @if is_new {

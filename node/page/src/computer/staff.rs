@@ -205,6 +205,7 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
         ),
         None => None,
     };
+
     let request = ListAudit::new()
         .customer(meant.as_deref())
         .by(by)
@@ -251,6 +252,7 @@ fn line(one: &AuditJson) -> Markup {
         (link_to(Url::new(AUDIT).with("by", &one.by), who)) " · " (say(format!("audit-deed-{}", one.deed)))
         @if let (Some(id), Some(name)) = (&one.person, &one.name) { " · " (name_link(customer_path(id), name)) }
     };
+
     html! {
         (dated_row(title, locale().moment(one.from.0)))
         p.soft {

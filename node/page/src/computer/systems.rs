@@ -66,6 +66,7 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
     let Some(secret) = changed.webhook_secret else {
         return Ok(context.done(HERE, msg!("systems-webhook-moved", name = &changed.system)));
     };
+
     // The secret is the answer to its form, so that it is kept nowhere.
     context.screen(Tab::Settings, "systems-title").show(html! {
         div.top data-still { h1 { (say("staff-once")) } (lead_line("systems-added-secret")) }

@@ -50,6 +50,7 @@ impl Agenda {
         let mut agenda = Self::default();
         let today = locale().day_ahead(0);
         order(&mut items, today);
+
         for item in items {
             match marks.get(&item.id()) {
                 _ if item.rank == Rank::Summary => agenda.summary.push(item),
@@ -92,6 +93,7 @@ impl Agenda {
         if more.is_empty() {
             shown.append(&mut news);
         }
+
         let mut caveats = Vec::new();
         let mut list = |items: &[&Item]| {
             html! { ul.needs { @for item in items { (entry(context, item, &mut caveats)) } } }
@@ -192,6 +194,7 @@ async fn hide(context: PageContext, item: String, sent: FormData) -> PageResult 
     if sent.has("undo") {
         return Ok(context.done("/", "page-today-is-back"));
     }
+
     let said = match sent.one("until").parse::<Date>() {
         // The screen was left open until the day had come.
         Ok(day) if day <= locale().day_ahead(0) => {
@@ -200,6 +203,7 @@ async fn hide(context: PageContext, item: String, sent: FormData) -> PageResult 
         Ok(day) => say(msg!("page-today-is-put-off", day = locale().date_text(day))),
         Err(_) => say("page-today-is-done"),
     };
+
     Ok(context.tell(
         "/",
         html! { (succeeded(said)) (undo_button(&context, &item, "page-undo")) },

@@ -113,6 +113,7 @@ impl Wish {
         };
         let mut selectors = chosen("needed");
         let mut optional = chosen("optional");
+
         for (name, need) in OWN.into_iter().filter(|(name, _)| sent.has(name)) {
             let own = own_selector(sent.one(name))?;
             if !selectors.contains(&own) && !optional.contains(&own) {
@@ -124,9 +125,11 @@ impl Wish {
                 .push(own);
             }
         }
+
         if selectors.is_empty() && optional.is_empty() {
             return Err("page-asking-no-thing");
         }
+
         let purpose = sent
             .some("purpose")
             .ok_or("page-asking-no-purpose")?
@@ -136,6 +139,7 @@ impl Wish {
             .find(|days| days.to_string() == sent.one("days"))
             .ok_or("page-asking-no-days")?;
         let reason = sent.some("reason").map(str::to_owned);
+
         Ok(Self {
             selectors,
             optional,

@@ -63,6 +63,7 @@ impl PageContext {
             },
             None => page.host().visit(headers, is_refresh)?,
         };
+
         let here = if parts.method == Method::GET {
             parts.uri.clone()
         } else {
@@ -75,6 +76,7 @@ impl PageContext {
         shard.into_iter().for_each(|shard| client.keep_to(shard));
         let page = page.clone();
         let headers = headers.clone();
+
         Some((
             Self {
                 page,

@@ -41,6 +41,7 @@ pub fn document(
             }
         }
     };
+
     (
         status,
         [(CONTENT_TYPE, "text/html; charset=utf-8")],

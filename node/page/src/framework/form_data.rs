@@ -164,6 +164,7 @@ impl FormData {
         if let Some(link) = self.some("link") {
             return Url::new("/connect").with("text", link).as_str().to_owned();
         }
+
         let then = self.exact("then");
         let is_plain = then
             .bytes()

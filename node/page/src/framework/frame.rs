@@ -124,6 +124,7 @@ impl Screen<'_> {
             "page-stopped"
         };
         let tabs = context.page.features().tabs(context.is_company());
+
         let body = html! {
             header.rail {
                 a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
@@ -151,6 +152,7 @@ impl Screen<'_> {
             }
             script src="/page.js" {}
         };
+
         // This makes the browser leave the screen when the session times out, even with scripts
         // off.
         let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.opening());
@@ -236,6 +238,7 @@ impl PageContext {
                     Code::Damaged | Code::Forked => "page-trouble-damaged",
                     _ => "page-trouble-refused",
                 };
+
                 // The title is enough for something that is gone. The terminal's sentence would
                 // only add ids.
                 (
@@ -254,6 +257,7 @@ impl PageContext {
                 ("page-trouble-silent", StatusCode::BAD_GATEWAY, None)
             }
         };
+
         let outcome = match error {
             ClientError::Answered(error) if error.id == "node-import-cut-short" => None,
             ClientError::Answered(error) if may_have_changed(error) => Some("page-trouble-unsure"),
@@ -268,6 +272,7 @@ impl PageContext {
             }
             (action_to("/", "page-back-today"))
         };
+
         self.screen(Tab::Today, id)
             .status(status)
             .response(content)
@@ -287,6 +292,7 @@ impl PageContext {
             }
             (action_to("/customers", "customers-see"))
         };
+
         self.screen(Tab::Customers, "page-shards-away")
             .status(StatusCode::SERVICE_UNAVAILABLE)
             .response(content)

@@ -75,6 +75,7 @@ impl Use {
             }
             false => "page-happened-used-since",
         };
+
         html! {
             (msg!(id, peer = mentioned(peer), things, count = 1_u64, day = since.0))
             @if !self.kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&self.kept))) }
@@ -112,6 +113,7 @@ pub async fn of_late(
     };
     let mut shown = Vec::<Event>::new();
     let mut reports = BTreeMap::<&str, usize>::new();
+
     for entry in &entries {
         let is_report = matches!(entry.kind.as_str(), "Used" | "Read");
         let reports_told = reports.get(entry.peer.as_str()).copied().unwrap_or(0);
@@ -125,6 +127,7 @@ pub async fn of_late(
         if is_report {
             reports.insert(&entry.peer, reports_told + 1);
         }
+
         let mut newer = shown.iter_mut().filter_map(|event| event.used.as_mut());
         if let Some(used) = &event.used
             && let Some(newer) =
@@ -135,6 +138,7 @@ pub async fn of_late(
             shown.push(event);
         }
     }
+
     // A company's own page already shows unusual use beside its chart.
     let mut judged = Vec::from_iter(peer.map(str::to_owned));
     for event in &mut shown {
@@ -147,6 +151,7 @@ pub async fn of_late(
         if judged.contains(&used.peer) {
             continue;
         }
+
         let usual = context
             .call(ShowUseTotals::new(&used.peer))
             .await?
@@ -218,6 +223,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     } else {
         texts(&entry.selectors)
     };
+
     // An older copy of a home hears of uses under loans that it does not know.
     let is_use = matches!(
         id,
@@ -229,6 +235,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         id
     };
     let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
+
     let things = if selectors.is_empty() {
         say("log-unlisted")
     } else if is_held {
@@ -264,6 +271,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     } else {
         String::new()
     };
+
     // A report counts each field, but reading a whole address is one use.
     let count = (facts
         .get("count")
@@ -274,6 +282,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     let peer = &entry.peer;
     let kept = listed("kept");
     let downloaded = listed("downloaded");
+
     if !downloaded.is_empty() {
         let said = say(msg!(
             "page-happened-downloaded",
@@ -294,6 +303,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
             used: Some(used),
         });
     }
+
     let said = html! {
         (msg!(id, peer = mentioned(peer), things, purpose, count, names, text = fact("text")))
         @if line == "log-granted-naming" && ours { " " (msg!("page-happened-may-pass", peer, names)) }
@@ -390,6 +400,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
         )
     };
     let month = |event: &Event| locale().month(event.at.0);
+
     context.screen(Tab::Today, "page-happened-title").show(html! {
         (peer.map_or_else(|| back("/", "page-place-today"), back_to_company))
         (heading("page-happened-title", "page-happened-same"))

@@ -41,6 +41,7 @@ impl Lent {
                 overview: None,
             });
         }
+
         let overview = context.overview().await?;
         let grants = overview
             .companies

@@ -38,6 +38,7 @@ async fn live(
     let Ok(events) = page.0.client.watch(None).await else {
         return axum::http::StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
+
     let told = stream::unfold(events, |mut events| async move {
         events.next().await.ok()??;
         // One refresh covers all events that arrived together.

@@ -107,6 +107,7 @@ pub fn in_turns<'t, T>(
             one,
         )
     });
+
     numbered
         .sorted_by_key(|(turn, _)| *turn)
         .map(|(_, one)| one)

@@ -81,6 +81,7 @@ impl PageContext {
         } else {
             None
         };
+
         let updated = match updatable {
             Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
                 return Ok(Arc::clone(known));
@@ -89,6 +90,7 @@ impl PageContext {
             Some(known) => Overview::clone(known).updated(self, &changed).await.ok(),
             None => None,
         };
+
         let mut overview = match updated {
             Some(overview) => overview,
             None => Overview::read(self).await?,
@@ -97,6 +99,7 @@ impl PageContext {
             overview.asks = self.read_open_asks().await?;
             overview.asks_revision = Some(changes.asks);
         }
+
         // Nothing can be lent in a relationship that has ended.
         let is_over = |ask: &AskJson| {
             overview
@@ -112,6 +115,7 @@ impl PageContext {
                 .cloned()
                 .collect();
         }
+
         overview.revision = changes.revision;
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
     }
@@ -170,6 +174,7 @@ impl Overview {
                 .extend([Company::of(&context.peer(id).await?)]);
             self.add(context, Some(id)).await?;
         }
+
         // The sort is stable, so entries of one company with the same time keep their order.
         self.latest.sort_by_key(|entry| std::cmp::Reverse(entry.at));
         self.latest.truncate(LATEST);

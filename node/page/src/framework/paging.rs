@@ -36,6 +36,7 @@ impl PageContext {
             .filter(|pair| !pair.starts_with("skip="))
             .flat_map(|pair| [pair, "&"])
             .collect();
+
         html! {
             @if skipped > 0 || lines > each {
                 p.actions {

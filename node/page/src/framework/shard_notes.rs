@@ -36,6 +36,7 @@ impl PageContext {
         if self.shard.is_some() {
             return Ok(self);
         }
+
         let Some(shard) = self
             .shard_of(id)
             .await
@@ -43,6 +44,7 @@ impl PageContext {
         else {
             return Ok(self);
         };
+
         self.said
             .iter()
             .for_each(|said| self.say_next(said.clone()));
@@ -98,6 +100,7 @@ impl PageContext {
         let Some((own, all)) = self.page.host().several_shards() else {
             return Markup::default();
         };
+
         let current = self.shard.unwrap_or(own);
         html! {
             div.tight {

@@ -76,6 +76,7 @@ pub fn leading_to(shard: Option<u8>, markup: &Markup) -> Markup {
     if shard.is_none() {
         return markup.clone();
     }
+
     let mut rewritten = Vec::new();
     let mut is_address = false;
     for piece in markup.0.split('"') {

@@ -43,6 +43,7 @@ pub async fn write_labelled(
             ..SetItemJson::new(path, value)
         });
     }
+
     context
         .try_call(SetFields::new(items))
         .await
@@ -87,6 +88,7 @@ pub fn dates_read(fields: &[(String, &str)]) -> Markup {
         if !is_open {
             return None;
         }
+
         let day = typed::day_first(text)?.parse().ok()?;
         Some((
             path,

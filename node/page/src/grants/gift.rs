@@ -61,6 +61,7 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
         (false, _) => ("page-give-back-title", "page-give-back-what"),
     };
+
     context.question(Tab::Companies, action).show(html! {
         (back_to_company(peer))
         (heading(say_about(title, peer), mention_theirs(&grant.selectors)))

@@ -132,6 +132,7 @@ async fn reached(
     }) {
         return Ok(None);
     }
+
     let company = reader.call(ShowPeer::new(peer)).await?;
     let title = if company.state == PeerState::Pending {
         "page-retry-pending"

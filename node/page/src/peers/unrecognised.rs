@@ -20,6 +20,7 @@ pub fn note(view: &PeerJson) -> Markup {
     let Some(notice) = &view.unrecognised else {
         return Markup::default();
     };
+
     html! {
         div.note {
             (bold_line(say_about("unrecognised-title", peer)))

@@ -48,6 +48,7 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
     if context.page.host().is_first_visit() {
         return Ok(go(Url::new("/first").with("text", code)));
     }
+
     // A locked app asks for the passphrase now, and then comes back here with the code.
     context.overview().await?;
     match markets_of(code) {
@@ -62,6 +63,7 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
     if !context.page.host().is_first_visit() {
         return Ok(go("/"));
     }
+
     let code = given.some("text");
     let other = lang().pick(Lang::French, Lang::English);
     let markets = code.map(markets_of);
@@ -107,6 +109,7 @@ async fn create(mut context: PageContext, sent: FormData) -> PageResult {
         context.said = Some(why);
         return welcome(context, sent).await;
     }
+
     context
         .call(set_own_detail("name", sent.one("name")))
         .await?;
@@ -137,6 +140,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             .map(|()| at)
             .map_err(why_failed)
     };
+
     match restoring.await {
         Ok(at) => context.tell(
             "/companies",

@@ -115,6 +115,7 @@ mod tests {
             assert!(is_same_domain("app.shop.example", other), "{other}");
         }
         assert!(is_same_domain("192.0.2.1", "/ip4/192.0.2.1/tcp/1"));
+
         for (host, other) in [
             ("ana.github.io", "shop.github.io"),
             ("10.1.0.1", "/ip4/127.0.0.1/tcp/1"),

@@ -67,6 +67,7 @@ async fn check(context: PageContext, sent: FormData) -> PageResult {
     {
         return Ok(context.tell(path("/words/check", &context), "page-first-check-wrong"));
     }
+
     context
         .phone()
         .confirm_words()

@@ -57,6 +57,7 @@ pub fn choose_right(
         }
     };
     let is_move = chosen.one("right") == "rectify" && chosen.one("path") == ADDRESS_PATH;
+
     context.question(Tab::Companies, "page-request-new").response(html! {
         @if is_move { (back("/move", "moving-title")) } @else { (back("/requests", "page-requests")) }
         form.stack method="post" action=(context.to("/requests")) data-still {

@@ -123,6 +123,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
         Vec::new()
     };
     let mut lists = outcome.lists();
+
     // The values themselves say more than their count.
     lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
     Ok(html! {
@@ -186,6 +187,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
         .chunk_by(|one, next| record_of(one) == record_of(next))
         .partition(|fields| is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY);
     records.sort_by_cached_key(|fields| kind_of(fields) == LENT_COPY);
+
     html! {
         @if !concluded.is_empty() {
             section.part {
@@ -290,6 +292,7 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
             .into_iter()
             .into_group_map_by(column_of),
     );
+
     context.question(Tab::Companies, "page-answer-lend").show(html! {
         (back(&here, "page-answer-back"))
         (headline(say_about("page-answer-lend-title", &request.who)))
@@ -348,6 +351,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         context.said = Some(say("page-ask-no-day"));
         return choose_loan(context, id).await;
     };
+
     for selectors in paths.chunks(SELECTORS_MAX) {
         context
             .call(
@@ -357,6 +361,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
             )
             .await?;
     }
+
     Ok(context.tell(
         company_path(peer),
         msg!("page-answer-lend-done", peer, count = paths.len()),
@@ -375,6 +380,7 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
             .any(|end| field.path.ends_with(end))
     });
     let all = of_fields(&locale(), &fields);
+
     context.question(Tab::Companies, "right-rectify").show(html! {
         (back("/requests", "page-requests"))
         (context.form("/requests/correct", html! {
@@ -410,6 +416,7 @@ async fn correct(context: PageContext, sent: FormData) -> PageResult {
             "page-answer-tick-one",
         ));
     }
+
     let who = context.peer(sent.one("who")).await?.id;
     let new = RequestRight::new(who, RightWord::Rectify)
         .paths(paths)

@@ -24,6 +24,7 @@ pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Mar
             }
         }
     };
+
     html! {
         fieldset.part {
             legend { (msg!("page-probable-title", count = probable.len() as u64 + more)) }

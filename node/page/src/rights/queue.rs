@@ -64,6 +64,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 .deadline(locale().local_date(one.due.0))
                 .lasting()
         });
+
     let is_new = |one: &&RequestJson| {
         let at = one.answer.as_ref().and_then(|answer| answer.at.known());
         // Only an answer over Allod has a date for its proof. One by post was filed by the person.
@@ -122,6 +123,7 @@ async fn earlier(context: PageContext) -> PageResult {
     } else {
         "page-queue-earlier"
     };
+
     context
         .screen(Tab::Requests, "page-queue-earlier")
         .show(html! {
@@ -264,12 +266,14 @@ fn form(
             .checked(is_checked)
             .label(label)
     };
+
     let can_extend = request.state == RequestState::Waiting
         && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
     let mut outcomes = vec!["done", "partly", "refuse"];
     if can_extend {
         outcomes.push("extend");
     }
+
     let kinds = preview
         .touches
         .iter()
@@ -350,6 +354,7 @@ async fn sign(
             return Ok(Err(say("page-probable-new")));
         }
     }
+
     let told = Vec::from_iter(
         sent.one("told")
             .split(',')
@@ -361,6 +366,7 @@ async fn sign(
     } else {
         Vec::new()
     };
+
     let answer = AnswerRight::new(id, outcome)
         .ground(sent.one("ground"))
         .text(sent.one("text"))
@@ -369,6 +375,7 @@ async fn sign(
         .until(locale().end_of_day(sent.one("until")))
         .by_hand(by_hand)
         .include(include);
+
     match context.try_call(answer).await {
         Ok(answered) => Ok(Ok(
             answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0)

@@ -57,6 +57,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     if let Some(what) = wanted.some("has") {
         context.hand_over(Handover::Having(what)).await?;
     }
+
     let overview = context.overview().await?;
     let lent = Lent::all(&context).await?;
     let asks = &overview.asks;
@@ -77,6 +78,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         .other_companies(&context, wanted.one("q"))
         .await?;
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
+
     let lent_to = holdings.len()
         - others
             .peers
@@ -87,6 +89,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&context, context.paged(&names)).await?;
+
     let last_use = |name: &str| {
         overview
             .companies
@@ -97,6 +100,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
             .max()
     };
     let elsewhere = crate::devices::loans_elsewhere(&context).await?;
+
     let title = if !words.is_empty() {
         let count = names.len() + others.found;
         msg!("page-companies-found", count, words = wanted.exact("q"))
@@ -109,6 +113,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     } else {
         msg!("page-companies-title", count = lent_to)
     };
+
     context.screen(Tab::Companies, "page-place-companies").show(html! {
         div.top {
             h1 { (title) }
@@ -180,6 +185,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     if peer.peer != name {
         return Ok(context.forward(company_path(&peer.peer)));
     }
+
     let added = context
         .page
         .features()
@@ -193,6 +199,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         .companies
         .get(&name)
         .map_or(&[][..], |company| &company.grants);
+
     let asks = overview
         .asks
         .iter()
@@ -206,6 +213,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     } else {
         html! {}
     };
+
     let held = context
         .at_least(
             1_000,
@@ -215,6 +223,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         )
         .await?;
     let told = told_us(&context, &name, &held).await?;
+
     // The overview is not read again when only a status changes.
     let present = context.given(Some(&name)).await?;
     let recipients = crate::recipients::reached(&context, &name, &present, &[]);
@@ -236,6 +245,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     } else {
         standing(&peer)
     };
+
     context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
@@ -353,6 +363,7 @@ fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
         ended.iter().chain(&grant.taken_back)
     });
     let taken = taken.unique().collect_vec();
+
     (!taken.is_empty()).then(|| {
         say(msg!(
             "page-company-unconfirmed",
@@ -396,6 +407,7 @@ fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thin
             .or_default()
             .push((selector.as_str(), value.as_ref()));
     }
+
     let of_group = |(lent_at, fields): (Option<_>, _)| {
         let label = lent_at.map(|_| say_text("page-address-as-lent"));
         let named = move |thing: Thing| match label.clone() {
@@ -457,6 +469,7 @@ fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
     let Some(&(newest, times)) = months.last() else {
         return html! {};
     };
+
     let month_name = |month| allod_messages::letter_format::month_name(month, lang());
     let shown = months.into_iter().tail(11).collect_vec();
     let most = shown.iter().map(|(_, times)| *times).fold(1, u64::max);
@@ -532,6 +545,7 @@ async fn told_us(
         .filter(|selector| !selector.contains("/*/"));
     let paths = records.take(50).collect_vec();
     let mut told = Vec::new();
+
     for path in paths {
         // A value that has not arrived yet is left out.
         let fields = context

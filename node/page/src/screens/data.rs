@@ -83,6 +83,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     if let Some(words) = asked.some("q") {
         context.hand_over(Handover::Found(words)).await?;
     }
+
     let kinds = indexed(&context, ListKinds::new()).await?;
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
@@ -99,6 +100,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
         .into_iter()
         .filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
     let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
+
     context.screen(Tab::Data, "page-place-data").show(html! {
         div.top { h1 { (say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
         (context.shard_places("page-shards-records", "/data"))
@@ -157,6 +159,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&kind) {
         return Ok(go(screen));
     }
+
     let records = indexed(
         &context,
         ListOfKind::new(&kind)
@@ -165,6 +168,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
     )
     .await?
     .items;
+
     if records.is_empty() {
         context
             .said
@@ -172,6 +176,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
             .for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
     }
+
     context.hand_over(Handover::Kind(&kind, &records)).await?;
     let lent = Lent::all(&context).await?;
     context.screen(Tab::Data, kind_label(&locale(), &kind)).show(html! {
@@ -229,6 +234,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
         "document_type",
     ];
     const LESSER: [&str; 2] = ["organisation", "item"];
+
     /// These name a record only where its id can't.
     const LAST: [&str; 8] = [
         "number",
@@ -240,12 +246,14 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
         "date",
         "at",
     ];
+
     if YEARLY_KWH
         .rsplit_once('/')
         .is_some_and(|(energy, _)| energy == record)
     {
         return kind_label(&locale(), "consumption");
     }
+
     let (kind, id, _) = parts(record);
     let first = |names: &[&str]| {
         names
@@ -260,6 +268,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
         .or(Some(person).filter(|name| !name.is_empty()))
         .or_else(|| first(&LESSER));
     let is_readable = !things::is_generated(id) && kind != "consumption";
+
     let name = name.or_else(|| {
         if is_readable {
             Some(id.to_owned())
@@ -274,6 +283,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&path) {
         return Ok(go(screen));
     }
+
     let kind = parts(&path).0;
     let fields = if path == ME {
         own_details(&context).await?
@@ -291,6 +301,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
     } else {
         Vec::new()
     };
+
     let histories = try_join_all(
         context
             .paged(&fields)
@@ -309,6 +320,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
     let mut shown = Vec::new();
     let mut technical = Vec::new();
     let mut is_marked = false;
+
     for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
         let holders = holders_among(&others, &as_changed(field, versions));
         let is_lent = !lent.holders(&field.path).is_empty();
@@ -319,6 +331,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
         } else {
             &mut shown
         };
+
         rows.push(one_field(
             &context,
             [&lent, &following],
@@ -328,6 +341,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
             versions,
         ));
     }
+
     context.screen(Tab::Data, &title).show(html! {
         (back(up, up_name.render()))
         div.top { h1 { (bdi(&title)) } @if is_marked || context.is_company() { (paragraph("page-record-marked")) } }
@@ -371,6 +385,7 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
     if record == ME {
         return say_text("page-about-me");
     }
+
     let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
     day_title(&locale(), parts(record).0, |name| {
         field(name).map(stored).unwrap_or_default()
@@ -418,6 +433,7 @@ fn editable(field: &FieldJson) -> String {
     {
         return things::value(&locale, field);
     }
+
     if field.r#type == Type::Instant
         && let Some(at) = time(&field.value)
         && let Some(day) = locale.local_date(at)
@@ -480,6 +496,7 @@ fn one_field(
     let count = holders.len() + sure;
     let recipients = lent.recipients(|selector| covers(selector, path));
     let all_holders = Url::new("/companies").with("has", path);
+
     let having = html! {
         details name=(group) {
             summary {
@@ -517,6 +534,7 @@ fn one_field(
             }
         }
     };
+
     html! {
         div {
             dt { (label) }

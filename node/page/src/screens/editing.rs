@@ -38,6 +38,7 @@ fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
         let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
         html! { @if !peers.is_empty() { " " (about_peers(shown, &peers)) } }
     };
+
     let withheld = answer
         .told
         .iter()
@@ -113,6 +114,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     else {
         return Ok(go("/data"));
     };
+
     let schema = things::schema(kind);
     let fields = asked.iter().filter_map(|name| {
         schema?
@@ -146,6 +148,7 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
     let Some((_, first)) = typed.first() else {
         return Ok(context.tell(format!("/add?kind={kind}"), "page-add-nothing"));
     };
+
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
     let fields = Vec::from_iter(
         typed
@@ -181,6 +184,7 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     let Some(path) = sent.some("path") else {
         return Ok(go("/data"));
     };
+
     let lent = Lent::all(&context).await?;
     let (kind, id, name) = parts(path);
     let what = if name.is_empty() {
@@ -194,6 +198,7 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     });
     let holders = holders.iter().map(|holding| holding.peer.as_str());
     let holders = Vec::from_iter(holders.filter(|peer| lent.may_reach(peer, path)));
+
     context.question(Tab::Data, &what).show(html! {
         (back(record_path(path), "page-place-data"))
         (headline(msg!("page-remove-title", thing = &what)))
@@ -233,6 +238,7 @@ async fn me(context: PageContext, sent: FormData) -> PageResult {
     if fields.is_empty() {
         return Ok(go(&then));
     }
+
     let answer = write(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
         [] => context.tell(

@@ -29,6 +29,7 @@ pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
         else {
             continue;
         };
+
         let is_earlier = if hold.by == KnownBy::Mail && hold.what == "email" {
             one.mail.iter().all(|mail| {
                 !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text())

@@ -71,6 +71,7 @@ async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResul
     if PURPOSES.contains(&wanted.one("purpose")) {
         return form(&context, &peer, &wanted, &[]).await;
     }
+
     context.question(Tab::Companies, "page-lend-link").show(html! {
         (back_to_company(&peer.peer))
         form.stack action=(path(&peer.id)) {

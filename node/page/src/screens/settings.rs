@@ -63,6 +63,7 @@ async fn settings(context: PageContext) -> PageResult {
         // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
         .and_then(|problem| locale().terminal(&problem.id));
+
     let reach = match status.outside.and_then(|outside| outside.reached) {
         _ if !context.is_company() => say(msg!("page-settings-online", online, count = paired)),
         _ if is_out_of_reach => say("page-no"),
@@ -76,6 +77,7 @@ async fn settings(context: PageContext) -> PageResult {
         "page-settings-companies"
     };
     let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
+
     context.screen(Tab::Settings, "page-place-settings").show(html! {
         div.top {
             h1 {
@@ -249,6 +251,7 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
             "page-passphrase-is-set"
         };
     }
+
     match context.try_call(request).await {
         Ok(_) => Ok(context.done("/settings", done)),
         Err(ClientError::Answered(error)) => {
@@ -298,6 +301,7 @@ async fn check(context: PageContext) -> PageResult {
         0 if !gaps.is_empty() => "page-checked-but-gaps",
         _ => "page-checked-title",
     };
+
     context.screen(Tab::Settings, "page-place-settings").show(html! {
         (back("/settings", "page-place-settings"))
         div.top data-still { h1 { (msg!(title, count = bad)) } }
@@ -335,6 +339,7 @@ async fn copy(context: PageContext) -> PageResult {
         .download(DownloadBackup::new())
         .await
         .map_err(|error| context.trouble(&error))?;
+
     // With the length, the browser shows the progress and notices a download that was cut short.
     let length = download
         .header(CONTENT_LENGTH.as_str())
@@ -362,6 +367,7 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
     let mut document =
         Document::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
+
     loop {
         for record in &page.items {
             document.add(&json!(record)).map_err(broken)?;
@@ -369,6 +375,7 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
         let Some(next) = &page.next else { break };
         page = context.call(request().after(next)).await?.page;
     }
+
     let (written, _) = document.end().map_err(broken)?;
     let (extension, media_type) = format.file();
     Ok(attached(extension, media_type, written.into()))
@@ -401,6 +408,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     let wrong_pass = if by_words { None } else { wrong };
     let wrong_words = if by_words { wrong } else { None };
     let is_protected = context.page.host().is_protected();
+
     let content = html! {
         (heading(title, lead))
         form.part method="post" action=(action) {
@@ -442,6 +450,7 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
             "page-locked-wrong-words",
         ),
     };
+
     match context.try_call(unlock).await {
         Ok(_) => context.wake(),
         Err(ClientError::Answered(error))
@@ -454,6 +463,7 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
         }
         Err(error) => return Err(context.trouble(&error)),
     }
+
     if !words.is_empty() {
         let request = ChangePassphrase::new().phrase(Secret::new(words));
         if context.is_phone() {

@@ -67,6 +67,7 @@ async fn today(context: PageContext) -> PageResult {
     let notes = context.section(Section::BelowNews).await?;
     let is_moving = agenda.open.iter().any(|item| item.link == "/move");
     let moving = html! { @if has_address && !is_moving && !context.is_phone() { p.small.soft { (say("page-moving")) } } };
+
     if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
         let ways = html! { (ways) (notes) (moving) };
         let content = if has_address {
@@ -76,6 +77,7 @@ async fn today(context: PageContext) -> PageResult {
         };
         return context.screen(Tab::Today, "page-place-today").show(content);
     }
+
     let greeting = msg!(
         "page-today-title",
         part = locale().part_of_day().to_owned(),
@@ -87,6 +89,7 @@ async fn today(context: PageContext) -> PageResult {
     let holdings = lent.by_company();
     let is_lending_elsewhere =
         holdings.is_empty() && crate::devices::is_lending_elsewhere(&context).await?;
+
     let first = html! {
         (doubts)
         (agenda.render(&context))
@@ -96,6 +99,7 @@ async fn today(context: PageContext) -> PageResult {
             p.soft { (say("page-today-incomplete")) " " (link_to("/", "page-look-again")) }
         }
     };
+
     context.screen(Tab::Today, "page-place-today").show(html! {
         div.top { p.soft { (locale().today()) } h1 { (greeting) } }
         @if is_alone {
@@ -141,6 +145,7 @@ async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
     for source in context.page.features().news(&reader) {
         awaited.push(context.within(NEWS_AWAITED, source));
     }
+
     let answers = join_all(awaited).await;
     let is_complete = answers.iter().all(|answer| matches!(answer, Some(Ok(_))));
     (
@@ -180,6 +185,7 @@ pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
         }
         .checked(is_back && value.is_empty())
     };
+
     html! {
         (field("street", "page-field-street", "address-line1", street))
         div.pair {

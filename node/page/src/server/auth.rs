@@ -119,10 +119,12 @@ impl Auth {
         {
             return true;
         }
+
         let mut tickets = locked(&self.tickets);
         let Some(place) = tickets.iter().position(|(known, _)| same(known, ticket)) else {
             return false;
         };
+
         tickets
             .remove(place)
             .is_some_and(|(_, made)| made.elapsed() < TICKET_LIFETIME)
@@ -177,6 +179,7 @@ impl Auth {
         if is_click {
             self.click();
         }
+
         Some(Visit {
             token,
             said,
@@ -212,6 +215,7 @@ impl Auth {
         if sessions.len() == SESSIONS_MAX {
             sessions.pop_front();
         }
+
         sessions.push_back(session);
         id
     }
@@ -266,6 +270,7 @@ fn judge(page: &Page, request: &Request) -> Verdict {
     let path = request.uri().path();
     let auth = page.auth();
     let ticket = path.strip_prefix("/in/");
+
     if !is(HOST, &host) {
         let is_local = is(HOST, &format!("localhost:{}", page.place().port));
         let is_launched = is_local && ticket.is_some_and(|ticket| auth.take(ticket));
@@ -275,18 +280,21 @@ fn judge(page: &Page, request: &Request) -> Verdict {
             Verdict::Elsewhere
         };
     }
+
     if matches!(*request.method(), Method::GET | Method::HEAD) {
         let may = ticket.is_some()
             || PUBLIC.contains(&path)
             || auth.with(request.headers(), |_| ()).is_some();
         return if may { Verdict::Ours } else { Verdict::Foreign };
     }
+
     let token = page
         .auth()
         .with(request.headers(), |session| session.token.clone());
     let is_sent = token
         .zip(token_of(request.uri()))
         .is_some_and(|(token, sent)| same(&token, sent));
+
     // Under our own referrer policy a browser says `null` for the origin of a form, so
     // `Sec-Fetch-Site` decides.
     let is_ours = is(ORIGIN, &format!("http://{host}"))
@@ -346,6 +354,7 @@ async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
     let Some(lease) = lease else {
         return until_guarded(page, request, next).await;
     };
+
     let method = request.method().clone();
     let answer =
         allod_client::lease::under(lease, &method, until_guarded(page, request, next)).await;
@@ -363,6 +372,7 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
     let Some(gate) = gate else {
         return next.run(request).await;
     };
+
     tokio::select! {
         biased;
         () = gate.closed() => Redirect::to("/open").into_response(),
@@ -376,6 +386,7 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     if !page.auth().take(&ticket) {
         return come_in_first();
     }
+
     let cookie = format!(
         "{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict",
         page.auth().begin()
@@ -385,6 +396,7 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     if query.one("launched") != "true" {
         return ([(SET_COOKIE, cookie)], Redirect::to(&path)).into_response();
     }
+
     // Some browsers withhold a strict cookie on redirects that began at another host, so one of our
     // pages makes the last step.
     let content = html! { h1 { "Allod" } (link_line(&path, "page-go-on")) };

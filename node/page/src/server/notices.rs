@@ -52,6 +52,7 @@ impl Page {
             .sync_scope(|| (title.text(), line.text(), say_text("page-open")));
         let page = self.clone();
         let runtime = Handle::current();
+
         // Not a task of the runtime, which would wait for it when the node stops.
         let _ = std::thread::Builder::new()
             .name("notification".to_owned())
@@ -98,6 +99,7 @@ impl Page {
                 sleep(LOCKED_AGAIN).await;
                 continue;
             };
+
             let answers = self
                 .locale()
                 .scope(async { join_all(self.features().news(&reader)).await })
@@ -128,6 +130,7 @@ impl Page {
                 self.place().told.clone_from(&told.weekly);
                 self.settle();
             }
+
             for item in chosen {
                 if let Some((title, line)) = item.notice {
                     self.notify(title, line, item.link);
@@ -151,6 +154,7 @@ impl Page {
                 let Ok(event) = serde_json::from_str::<EventJson>(&event.data) else {
                     continue;
                 };
+
                 // Hashed, so that no name stays in memory when the node is locked.
                 let peer = names.hash_one(&event.peer);
                 told.retain(|_, at| at.elapsed() < QUIET);
@@ -159,6 +163,7 @@ impl Page {
                 if event.event == "answered" && self.auth().is_guarded() {
                     told.remove(&peer);
                 }
+
                 if event.event == "right_requested"
                     && self.is_company()
                     && !told.contains_key(&ANY_REQUEST)
@@ -170,6 +175,7 @@ impl Page {
                         "/".to_owned(),
                     );
                 }
+
                 let writer = if self.is_company() {
                     ANY_MESSAGE
                 } else {
@@ -180,11 +186,13 @@ impl Page {
                     let title = msg!("threads-notice", peer = event.peer.as_text());
                     self.notify(title, "threads-notice-how", crate::threads::HERE.to_owned());
                 }
+
                 // Anybody can scan a company's code, so its customers share one quiet time.
                 let peer = if self.is_company() { ANY_ASK } else { peer };
                 if event.event != "asked" || told.contains_key(&peer) {
                     continue;
                 }
+
                 let id = event.ask.as_text();
                 let ask = self.client().call(ShowAsk::new(id)).await;
                 if let Ok(AskDetailJson { ask, .. }) = ask
@@ -212,6 +220,7 @@ async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
         // This finds out whether the node is locked, without reading all grants.
         return reader.call(ListDownloads::new()).await.map(|_| None);
     }
+
     let grants = reader
         .all(ListGrants::new().direction(GrantDirection::Given))
         .await?;
@@ -263,11 +272,13 @@ impl Told {
             let Some((title, line)) = &item.notice else {
                 return false;
             };
+
             if item.rank.is_pressing() {
                 let hash = self.hasher.hash_one((item.rank as u8, &item.link, title));
                 self.pressing.push(hash);
                 return !pressing.contains(&hash);
             }
+
             let [high, low, ..] = allod_crypto::sha256(&[&[item.rank as u8], line.as_bytes()]);
             let sum = u16::from_be_bytes([high, low]);
             // Several items can have the same line, so each checksum stands for only one.
@@ -281,6 +292,7 @@ impl Told {
             }
             is_chosen
         });
+
         if !is_complete {
             self.weekly.extend(weekly);
         }
@@ -322,6 +334,7 @@ mod tests {
             )
         };
         let mut stored = Vec::new();
+
         for (current, is_complete, chosen) in [
             (1, true, 1),
             (0, false, 0),

@@ -55,6 +55,7 @@ impl Upload {
         let Ok(mut form) = Multipart::from_request(request, &()).await else {
             return Self::default();
         };
+
         let runtime = Handle::current();
         let read = move || {
             let mut upload = Self::default();
@@ -92,6 +93,7 @@ impl Upload {
         if name.is_empty() && bytes.is_empty() {
             return Ok(());
         }
+
         let unpacked = if bytes.len() < most {
             self.unpack(
                 name,
@@ -103,6 +105,7 @@ impl Upload {
                 opener.open(name, Forward(bytes.chain(&mut *body)), None, 0),
             )
         };
+
         match unpacked {
             Ok(true) => {}
             Ok(false) => {
@@ -154,6 +157,7 @@ impl Upload {
                             return Err(why);
                         }
                     };
+
                     // A truncated archive appears as a member with the archive's own name.
                     let is_packed = member.name != name;
                     self.add(member, is_packed);
@@ -242,6 +246,7 @@ mod tests {
             .unwrap();
             zip.write_all(file).unwrap();
         }
+
         zip.finish().unwrap();
         bytes
     }

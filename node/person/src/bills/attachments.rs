@@ -279,11 +279,13 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
         if !exists(&api, &waiting).await? {
             continue;
         }
+
         let fields = api
             .output(command::Get::new(vec![Path::Record(waiting.clone())], None))
             .await?;
         let named =
             |field: FieldView| Some((FieldName::parse(sender::name(&field)).ok()?, field.value));
+
         // The person may have imported the same file meanwhile, and corrected it.
         if !exists(&api, &record).await? {
             write(
@@ -293,6 +295,7 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
             )
             .await?;
         }
+
         api.run(command::Remove {
             path: Path::Record(waiting),
         })
@@ -334,6 +337,7 @@ async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
     if is_removed(&sources.books, sender) {
         return Ok(None);
     }
+
     Ok(Some(
         sources
             .join()

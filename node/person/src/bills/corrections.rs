@@ -36,12 +36,14 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
         if name == "category" && !DOCUMENT_CATEGORIES.contains(&text.as_str()) {
             return Err(bad_parameter(name, "must be bill, credit_note or other"));
         }
+
         let bad = |error| Refusal::bad_value(&format!("{record}/{name}"), &error);
         match text.is_empty() {
             true => emptied.push(name),
             false => values.push((name, Value::parse(of, &text).map_err(bad)?)),
         }
     }
+
     // A value that is about to be removed stays a guess until then.
     let is_settled = |name: &String| {
         !emptied.contains(&name.as_str())
@@ -54,11 +56,13 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
             Value::List(guessed.cloned().map(Scalar::Text).collect()),
         ));
     }
+
     // Writing the same day again would change nothing, and it would stay the stranger's word.
     let is_strangers = document.origin == Origin::Unconfirmed && !document.is_due_typed;
     if is_strangers && values.iter().any(|(name, _)| *name == "due") {
         remove(api, &record, "due").await?;
     }
+
     stored_record::set(api, &record, values).await?;
     for name in emptied {
         remove(api, &record, name).await?;
@@ -83,6 +87,7 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
         }
         None => BY_HAND.to_owned(),
     };
+
     // The mark is on the newest paper, so that a correction or a credit note that comes later still
     // counts.
     let newest = bill.papers.last().unwrap_or(&bill.document);
@@ -102,6 +107,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
         None if bill.json.is_guessed("paid_by") => bill.json.paid_by.clone(),
         named => named,
     };
+
     let payments = match &one {
         Some(one) => vec![one.clone()],
         None => Vec::from_iter(
@@ -111,6 +117,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
                 .map(|payment| payment.record.clone()),
         ),
     };
+
     let denied = Vec::from_iter(
         payments
             .into_iter()
@@ -120,6 +127,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
         confirmations.not_paid_by.extend(denied)
     })
     .await?;
+
     for paper in bill
         .papers
         .iter()
@@ -127,6 +135,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
     {
         remove(api, &paper.record(), "paid_by").await?;
     }
+
     // A bill may say by itself that nothing is left to pay.
     if one.is_none()
         && bill
@@ -150,6 +159,7 @@ pub async fn join(api: &Api, paper: &Document, other: Option<&Document>) -> Repl
             return Err(NodeRefusal::DocumentsNotJoined {}.into());
         }
     }
+
     let id = paper.id.clone();
     let other = other.map(|other| other.id.clone());
     api.change_row(move |joins: &mut Joins| drop(joins.0.insert(id, other)))

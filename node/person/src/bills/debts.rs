@@ -70,6 +70,7 @@ impl Debt {
             paper.subtype == Some(Subtype::Reminder) && paper.day() >= bill.day()
         };
         let reminders = papers.iter().filter(is_later_reminder).collect_vec();
+
         let fee = |reminder: &Document, owed: Decimal| {
             let fee = reminder.balance()? - owed;
             (owed > Decimal::ZERO
@@ -87,6 +88,7 @@ impl Debt {
                     .unwrap_or_default(),
             ))
         });
+
         let copies = papers
             .iter()
             .filter(|paper| paper.category == BILL && paper.day() >= bill.day());
@@ -102,6 +104,7 @@ impl Debt {
             .chain(bill.due)
             .max();
         let dated = due.and_then(|due| papers.iter().find(|paper| paper.due == Some(due)));
+
         if let Some(paper) = dated.or(papers
             .iter()
             .rfind(|paper| paper.category == BILL && paper.due.is_some()))
@@ -114,6 +117,7 @@ impl Debt {
                 bill.guessed.push("due".to_owned());
             }
         }
+
         let since = papers.iter().find_map(Document::day);
         let is_joined = papers.iter().any(by_word);
         Self {
@@ -144,6 +148,7 @@ impl Debt {
         if self.bill.category != BILL {
             return Vec::new();
         }
+
         let discounted = self
             .bill
             .discounts
@@ -180,6 +185,7 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
             Some(Subtype::Correction) => 4,
             _ => 3,
         };
+
         // The first reminder has no fee yet.
         let day = if sort > 1 { paper.day() } else { None };
         (
@@ -190,11 +196,13 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
             paper.file_name.ends_with(".pdf"),
         )
     };
+
     let lead = (0..papers.len())
         .rev()
         .max_by_key(|at| rank(&papers[*at]))
         .unwrap_or_default();
     let bill = &papers[lead];
+
     // A correction is often preceded by a credit note for the whole of the invoice that it
     // replaces.
     let counts = |credit: &&Document| {
@@ -229,6 +237,7 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
     });
     let mut first = Vec::from_iter(0..documents.len());
     let mut earlier = HashMap::<(String, String), Vec<usize>>::new();
+
     for at in order {
         let paper = &documents[at];
         let issuer = if paper.origin == Origin::Typed {
@@ -252,11 +261,13 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
         {
             first[at] = first[*other];
         }
+
         keys.into_iter()
             .skip(1)
             .flatten()
             .for_each(|key| earlier.entry(key).or_default().push(at));
     }
+
     let places: HashMap<&str, usize> = documents
         .iter()
         .enumerate()
@@ -275,6 +286,7 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
                 .for_each(|own| *own = to);
         }
     }
+
     let by_word = |paper: &Document| joins.0.get(&paper.id).is_some_and(Option::is_some);
     let mut groups = BTreeMap::<usize, Vec<Document>>::new();
     first
@@ -294,6 +306,7 @@ fn belongs(paper: &Document, other: &Document) -> bool {
     let has_its_number = !own.is_empty() && own == its;
     let names_it = !its.is_empty() && compact(&paper.refers_to) == its;
     let apart = days_apart(other, paper).unwrap_or_default();
+
     // Anybody can write a company's name into a file.
     let is_forged = paper.origin == Origin::File
         && names_another_account(paper, other)
@@ -362,6 +375,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
     });
     let mut likely = vec![None; debts.len()];
     let mut earlier = HashMap::<String, Vec<usize>>::new();
+
     for at in order {
         let paper = &debts[at].bill;
         let numbers = [&paper.refers_to, &paper.reference].map(|number| compact(number));
@@ -377,6 +391,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
             .iter()
             .filter_map(|key| earlier.get(key))
             .flat_map(|all| all.iter().rev().take(COMPARED_MAX));
+
         for other in others
             .copied()
             .filter(|other| resembles(paper, &debts[*other].bill))
@@ -394,6 +409,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
                 .iter()
                 .chain(&debts[whole].papers)
                 .any(|one| joins.0.get(&one.id) == Some(&None));
+
             if !is_answered
                 && (is_of_one
                     || !names_another_account(asked, bill)
@@ -402,6 +418,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
                 likely[part].get_or_insert(whole);
             }
         }
+
         keys.into_iter()
             .for_each(|key| earlier.entry(key).or_default().push(at));
     }
@@ -424,6 +441,7 @@ fn resembles(paper: &Document, other: &Document) -> bool {
         };
     let is_as_much = paper.amount.map(|amount| amount.abs()) == other.amount;
     let apart = days_apart(other, paper).unwrap_or_default();
+
     let fits = match follows(paper) {
         true => {
             (has_its_number || lacks_one && is_as_much)
@@ -444,6 +462,7 @@ fn resembles(paper: &Document, other: &Document) -> bool {
                     || lacks_one && is_as_much && (paper.subtype != other.subtype || apart == 0))
         }
     };
+
     fits && other.category == BILL
         && !differ_in_currency(paper, other)
         && (is_named(paper, other) || is_named(other, paper))

@@ -70,12 +70,14 @@ pub fn debt(
     if is_left_guessed && left.is_some_and(|left| !left.is_zero()) {
         guessed.push("left".to_owned());
     }
+
     guessed.extend(account.guess.map(|_| "paid_by".to_owned()));
     let discounts = bill
         .discounts
         .iter()
         .filter(|(until, _)| *until >= around.today && state == BillState::Due);
     let discount = discounts.max_by_key(|(_, discount)| *discount).zip(left);
+
     // A reminder that she marked as paid is one that she has seen.
     let paid_on = last
         .map(|by| by.debit.day)
@@ -89,6 +91,7 @@ pub fn debt(
         .reminder
         .map(|(day, _)| day)
         .filter(|day| state == BillState::Paid && !is_seen && is_after(day));
+
     DocumentJson {
         due: due.map(|due| due.to_string()),
         due_withheld: due != bill.due,
@@ -139,6 +142,7 @@ fn state(
         }
         () => DUE_FOR_DAYS,
     };
+
     // The promise of a refund is a common bait.
     let is_bait = bill.category == CREDIT_NOTE
         && warnings
@@ -150,6 +154,7 @@ fn state(
         .filter_map(Document::day)
         .max()
         .is_none_or(|day| age(day) <= UNPAID_FOR_DAYS);
+
     match account.left(debt) {
         _ if ![BILL, CREDIT_NOTE].contains(&bill.category.as_str()) => BillState::None,
         None if debt.marked.is_some() => BillState::Paid,

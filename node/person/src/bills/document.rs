@@ -192,6 +192,7 @@ impl Document {
         let reference = or("reference", "number").to_owned();
         let is_credit = amount.is_some_and(|amount| amount < Decimal::ZERO);
         let category = if is_credit { CREDIT_NOTE } else { BILL }.to_owned();
+
         Self {
             origin: Origin::Shop(shop),
             received,

@@ -37,6 +37,7 @@ pub fn judge<'p>(
         .map(|debt| history.standing(&debt.bill))
         .collect();
     let accounts = payment_matching::match_payments(debts, &standings, paid, confirmations);
+
     // That the person joined two papers says nothing about who wrote them.
     for (debt, account) in debts
         .iter()
@@ -49,6 +50,7 @@ pub fn judge<'p>(
             .filter(|(by, _)| by.is_whole)
             .for_each(|(by, _)| history.learn(&debt.bill, by, debts));
     }
+
     history.trusted = history.trusted_firsts();
     let verdict = |(debt, account): (&Debt, Account<'p>)| {
         let is_settled = !account.payments.is_empty()
@@ -93,6 +95,7 @@ impl<'h> History<'h> {
             filed,
             answered,
         };
+
         let mut bills: Vec<&Document> = debts
             .iter()
             .flat_map(|debt| &debt.papers)
@@ -187,6 +190,7 @@ impl<'h> History<'h> {
         if !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
             return;
         }
+
         let met = self
             .first
             .get(&bill.issuer())
@@ -208,6 +212,7 @@ impl<'h> History<'h> {
         if bill.origin == Origin::Typed || bill.category == OTHER && asks_for_nothing {
             return Vec::new();
         }
+
         let stranger = match bill.origin {
             _ if self.is_trusted(bill) => None,
             Origin::Unconfirmed => Some(BillWarning::UnconfirmedSender),
@@ -220,6 +225,7 @@ impl<'h> History<'h> {
             _ => Some(BillWarning::NeverPaid),
         };
         let is_unknown = |account: &str| !self.is_known(bill, account);
+
         let account = match () {
             () if bill
                 .accounts()
@@ -254,6 +260,7 @@ impl<'h> History<'h> {
                 .copied()
                 .find(|other| other.origin != bill.origin)
         };
+
         bill.namesakes()
             .iter()
             .filter(|id| !id.is_empty())
@@ -307,6 +314,7 @@ impl<'h> History<'h> {
         {
             return true;
         }
+
         let paid = self
             .paid
             .companies
@@ -330,6 +338,7 @@ impl<'h> History<'h> {
                 );
             }
         }
+
         known.retain(|known| !known.is_empty());
         !known.is_empty() && known.iter().all(|known| known != account)
     }

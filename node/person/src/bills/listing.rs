@@ -60,6 +60,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
     if documents.is_empty() {
         return Ok(Vec::new());
     }
+
     let sources = Sources::without_peers(api).await?;
     let today = Day::of(api.now()).date();
     let confirmations = api.row::<Confirmations>().await?;
@@ -76,6 +77,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
                 .join(ACCOUNT_SEPARATOR);
             document.account = others;
         }
+
         let debts = debts::group(documents, &joins);
         let paid = payment_history::read(&debts, &sources.books, &register, index);
         let verdicts = fraud_warnings::judge(&debts, &paid, &confirmations);
@@ -97,6 +99,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
         };
         let all = izip!(debts, verdicts, likely)
             .filter(|(debt, ..)| debt.papers.iter().any(|one| found[&one.record()]));
+
         let all = all.map(|(debt, verdict, maybe_part_of)| ListedDocument {
             json: DocumentJson {
                 maybe_part_of,
@@ -106,6 +109,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
             document: debt.bill,
             papers: debt.papers,
         });
+
         // A date in the future must not keep a stranger's bill at the top.
         let all = all.sorted_by_cached_key(|ListedDocument { document, .. }| {
             Reverse((
@@ -140,6 +144,7 @@ fn papers(
             add(Document::of(row, kind == WAITING_DOCUMENT_KIND), row)
         });
     }
+
     let given = shops.iter().flat_map(|shop| {
         index
             .given(shop.giver, INVOICE_KIND)
@@ -198,6 +203,7 @@ fn has_words(document: &Document, row: &Row, words: &[String]) -> bool {
         "text",
         "lines",
     ];
+
     let texts = SEARCHED
         .iter()
         .map(|name| row.text(name))
@@ -220,6 +226,7 @@ fn name_company(document: &mut Document, register: &Register) {
         _ => None,
     };
     let has_name = !key(name).is_empty();
+
     // The key leaves no sign in a name, so a stranger's name is never taken for an id.
     let named = || {
         if !has_name {
@@ -229,6 +236,7 @@ fn name_company(document: &mut Document, register: &Register) {
             .payee(&key(name))
             .or_else(|| register.payee(&short_key(name)))
     };
+
     if let Some(entry) = sender.or_else(named) {
         document.company = entry.name.clone();
         document.company_id = entry.id();

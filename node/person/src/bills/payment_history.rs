@@ -106,6 +106,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
                 .or_insert(*day);
         }
     }
+
     for document in debts.iter().map(|debt| &debt.bill) {
         if let Origin::Mail(sender) = &document.origin
             && !sender.contains('@')
@@ -115,6 +116,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
             paid.brands.insert(sender.clone());
         }
     }
+
     let papers = || debts.iter().flat_map(|debt| &debt.papers);
     let amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::amounts).collect();
     let named: HashSet<&str> = papers()
@@ -138,6 +140,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
         .iter()
         .chain(&books.income)
         .filter(|credit| !credit.is_foreign);
+
     for (payment, sign) in own(books)
         .map(|payment| (payment, Decimal::ONE))
         .chain(credits.map(|one| (one, -Decimal::ONE)))
@@ -146,6 +149,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
         if !is_named && since.is_none_or(|since| days_between(payment.day, since) > PREPAID_DAYS) {
             continue;
         }
+
         let company_id = ids
             .entry(payment.payee_name())
             .or_insert_with(|| company(payment.payee_name()).unwrap_or_default());
@@ -155,6 +159,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
             .map(|text| quoted(text, &numbers))
             .unwrap_or_default();
         let is_to_one = !company_id.is_empty() && billing.contains(company_id.as_str());
+
         if is_named || is_to_one || !quotes.is_empty() || amounts.contains(&payment.amount) {
             paid.debits.push(Debit {
                 quotes,
@@ -163,6 +168,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
             });
         }
     }
+
     paid.statements = own(books)
         .next()
         .map(|first| first.day)
@@ -184,6 +190,7 @@ fn debit(payment: &Payment, sign: Decimal, index: &Index) -> Debit {
     let local = index
         .text(&record, "local_amount")
         .and_then(|amount| amount.parse::<Decimal>().ok());
+
     Debit {
         account: if is_comparable {
             account

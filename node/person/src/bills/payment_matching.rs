@@ -139,6 +139,7 @@ impl<'d> Account<'d> {
         };
         let owed = debt.owed?;
         let paid = paid_by(Date::MAX);
+
         // A reminder may cross with the payment.
         let fee = debt
             .reminder
@@ -171,6 +172,7 @@ impl<'d> Account<'d> {
         let is_discounted = |(until, discount): &(Date, Decimal)| {
             amount == left - discount && days_between(*until, by.debit.day) <= BOOKING_DAYS
         };
+
         let (used, counted) = match () {
             () if self
                 .payments
@@ -255,6 +257,7 @@ pub fn match_payments<'d>(
         })
     };
     let mut claims = Vec::new();
+
     for (place, (debt, standing)) in debts.iter().zip(standings).enumerate() {
         let received = debt.papers[0].received;
         for (mut by, distance) in candidates.claims(debt) {
@@ -278,11 +281,13 @@ pub fn match_payments<'d>(
                 distance,
                 received,
             );
+
             if !is_found || !is_denied(debt, by.debit) {
                 claims.push(((rank, by.debit.day, place), by));
             }
         }
     }
+
     claims.sort_by_key(|(rank, _)| *rank);
     let (mut guesses, sure): (Vec<_>, Vec<_>) = claims
         .into_iter()
@@ -314,6 +319,7 @@ pub fn match_payments<'d>(
             ));
         }
     }
+
     for (debt, account) in debts.iter().zip(&mut accounts) {
         for (by, counted) in account
             .payments
@@ -341,6 +347,7 @@ pub fn match_payments<'d>(
             }
         }
     }
+
     for place in (0..debts.len())
         .filter(|place| standings[*place] != Standing::Rival)
         .sorted_by_key(|place| standings[*place])
@@ -354,6 +361,7 @@ pub fn match_payments<'d>(
         else {
             continue;
         };
+
         let mut rests = candidates
             .rests(debt, left)
             .filter(|debit| !is_denied(debt, debit));
@@ -370,6 +378,7 @@ pub fn match_payments<'d>(
             ));
         }
     }
+
     for (place, by) in guesses {
         let account = &mut accounts[place];
         let bill = &debts[place].bill;
@@ -391,6 +400,7 @@ pub fn match_payments<'d>(
             account.guess = Some(by);
         }
     }
+
     accounts
         .iter_mut()
         .for_each(|account| account.payments.sort_by_key(|(by, _)| by.debit.day));
@@ -424,6 +434,7 @@ impl<'d> Candidates<'d> {
                     .unique(),
             )
         };
+
         Self {
             paid,
             by_amount: all()
@@ -463,6 +474,7 @@ impl<'d> Candidates<'d> {
         };
         let mut claims = named.map(by_word).collect_vec();
         let is_new = !self.paid.companies.contains_key(&bill.company_id);
+
         if claims.is_empty() {
             for amount in debt.amounts() {
                 let alike = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
@@ -478,6 +490,7 @@ impl<'d> Candidates<'d> {
                 );
             }
         }
+
         if bill.category == BILL {
             for (reference, is_certain) in debt.references().unique() {
                 let Some(quoting) = self.by_quote.get(reference.as_str()) else {
@@ -486,6 +499,7 @@ impl<'d> Candidates<'d> {
                 if self.repeated.contains(&(bill.issuer(), reference.clone())) {
                     continue;
                 }
+
                 for debit in quoting
                     .iter()
                     .copied()
@@ -514,6 +528,7 @@ impl<'d> Candidates<'d> {
                 }
             }
         }
+
         // Without the amount before the bank converted it, a payment in another currency can only
         // be offered.
         if !bill.company_id.is_empty()
@@ -605,6 +620,7 @@ fn fit<'d>(
     let late = days_between(last, debit.day);
     let is_offered =
         || is_new && late.abs() <= NEAR_DAYS || bill.namesakes().contains(&debit.company_id);
+
     let evidence = match () {
         () if early > EARLY_DAYS => return None,
         () if reference.is_some_and(|reference| debit.label.contains(reference)) => {
@@ -617,6 +633,7 @@ fn fit<'d>(
         () if debit.is_to_another_than(bill) && !is_offered() => return None,
         () => Evidence::Nothing,
     };
+
     // A payment from before the bill may be that of the month before.
     let is_guess = evidence == Evidence::Nothing
         || debit.went_elsewhere(bill)

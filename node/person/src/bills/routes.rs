@@ -43,6 +43,7 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
         let is_its = |one: &ListedDocument| matches!(&one.document.origin, Origin::Shop(shop) if ids.contains(shop));
         all.retain(|one| ids.contains(&one.document.company_id) || is_its(one));
     }
+
     all.retain(|ListedDocument { papers, json, .. }| {
         let days = if json.subtype == Some(Subtype::PriceNotice) {
             NOTICE_DAYS
@@ -100,6 +101,7 @@ async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
     if paper.id == document.id {
         return Ok(DocumentJson { text, ..json });
     }
+
     Ok(DocumentJson {
         text,
         part_of: Some(json.document),

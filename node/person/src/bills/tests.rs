@@ -248,6 +248,7 @@ fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
         warnings(&bills, &paid, &confirming(&bills[0])),
         [vec![], vec![UnconfirmedSender]]
     );
+
     let bills = [(0, OURS), (30, OURS), (31, ""), (32, HIS)]
         .map(|(on, to)| bill("ondelle via @sendgrid.net", on, to));
     let expected = [
@@ -345,6 +346,7 @@ fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
         ..debit(14, "", &format!("{OURS} F2027000"))
     };
     let paid = paying(vec![to_ours.clone()]);
+
     for accounts in [HIS.to_owned(), format!("{OURS}, {HIS}")] {
         let bills = [copy(&accounts), real.clone()];
         assert_eq!(
@@ -468,6 +470,7 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
             .map(|sender| Quota::of(all).fits(sender, 1))
     };
     assert_eq!(fits(&all), [true, false, true, true]);
+
     all.push((
         Document {
             origin: Origin::Unconfirmed,
@@ -480,6 +483,7 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
         [true, false, true, false],
         "unconfirmed mail fills only its own share"
     );
+
     all.extend([(sent("b.xyz", 512), false), (sent("c.xyz", 512), false)]);
     assert_eq!(fits(&all), [true, false, false, false]);
     all[1].1 = true;

@@ -77,6 +77,7 @@ impl Boards {
             };
             let mut cached = shared.lock().await;
             let more = page.more;
+
             // Another read of this board may have come further meanwhile.
             if cached.cursor != after {
                 continue;
@@ -100,6 +101,7 @@ impl Boards {
         let Some(shared) = found else {
             return Vec::new();
         };
+
         shared
             .lock()
             .await
@@ -138,9 +140,11 @@ impl Cached {
         if page.restarted || self.cursor.is_none() {
             self.offers.clear();
         }
+
         for id in &page.gone {
             self.offers.remove(id);
         }
+
         self.offers
             .retain(|_, (signed, _)| signed.offer.until > now);
         let mut room =
@@ -154,6 +158,7 @@ impl Cached {
             let Ok(Post::Offer(signed)) = Post::read(&bytes) else {
                 continue;
             };
+
             let offer = &signed.offer;
             let belongs = offer.category == board.category
                 && offer.areas.iter().any(|at| at.overlaps(&board.country));
@@ -164,6 +169,7 @@ impl Cached {
                 self.cursor = None;
                 return Extent::Part;
             };
+
             if self
                 .offers
                 .insert(
@@ -175,6 +181,7 @@ impl Cached {
                 room = left;
             }
         }
+
         self.cursor = Some(page.next.chars().take(256).collect());
         Extent::Whole
     }

@@ -72,6 +72,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
     };
     let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
+
     for wish in &wishes {
         let mut offers = fetch_offers(api, wish, Contact::Nobody).await?.offers;
         if let Some(deal) = &wish.deal
@@ -82,6 +83,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
                 signed: None,
             });
         }
+
         fitting.extend(
             offers
                 .into_iter()
@@ -89,6 +91,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
                 .map(|found| (wish.clone(), found)),
         );
     }
+
     if fitting.is_empty() {
         // Reading a board tells the market its category, so a mistyped id must not reveal all the
         // user's wishes.
@@ -96,6 +99,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
         if asked.len() > 1 {
             asked.retain(|wish| wish.published.is_some());
         }
+
         let fetched = try_join_all(
             asked
                 .iter()
@@ -112,9 +116,11 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
             );
         }
     }
+
     if fitting.iter().any(|(wish, _)| can_choose(wish)) {
         fitting.retain(|(wish, _)| can_choose(wish));
     }
+
     let (wish, found) = fitting.first().cloned().ok_or_else(missing)?;
     if fitting
         .iter()
@@ -127,6 +133,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
         }
         .into());
     }
+
     if can_choose(&wish) && fitting.len() > 1 {
         return Err(NodeRefusal::OfferFitsSeveral {
             id: found.view.id.long(),
@@ -158,6 +165,7 @@ fn to_choose(
         .as_ref()
         .map(|only| only.iter().map(|path| field_path(path)).try_collect());
     let mut only: Option<Vec<FieldPath>> = paths.transpose()?;
+
     if let Some(only) = &mut only {
         // The user names a sensitive criterion to allow it, and the engine takes only what the
         // offer asks for.
@@ -167,6 +175,7 @@ fn to_choose(
             |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
         only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
     }
+
     Ok(ChooseOffer {
         wish,
         offer,
@@ -180,6 +189,7 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
     if lends.is_empty() {
         return Ok(Vec::new());
     }
+
     let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
     let preview = view::Preview {
         peer: None,
@@ -212,6 +222,7 @@ async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJ
     let Origin::Market { seller, markets } = origin else {
         return Ok(Vec::new());
     };
+
     let ours = api.output(Markets::List).await?;
     let peers = api.output(command::Peers {}).await?;
     let all = BTreeSet::from_iter(
@@ -242,6 +253,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     };
     let planned = wishes::Preview(choice()?);
     let choice = choice()?;
+
     let (lends, terms, takes_terms, route) = match view.origin {
         // The company of a typed offer is told nothing, so there is nothing to plan.
         Origin::Typed {
@@ -259,6 +271,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         }
     };
     let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
+
     let is_metered = is_metered(
         others
             .iter()
@@ -273,6 +286,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         }
         .into());
     }
+
     offer.takes_terms = takes_terms;
     watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
     let values = values(api, &lends).await?;
@@ -285,6 +299,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             .map(FieldPath::text)
             .collect()
     };
+
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
         reveals: offer
@@ -315,6 +330,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         digest: String::new(),
     };
     let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
+
     let shown = (
         id,
         values,
@@ -325,6 +341,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         &json.watched,
     );
     json.digest = views::digest(&shown);
+
     Ok(ChoicePreview {
         wish,
         found,
@@ -351,6 +368,7 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<
         }
         .into());
     }
+
     match preview.delicate.first() {
         Some(path) if request.only.is_none() => Err(Refusal::OfferAsksDelicate {
             id: preview.offer.offer.clone(),
@@ -372,6 +390,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
         json,
         ..
     } = seen;
+
     if json.offer.is_typed() {
         switches::begin(api, &wish, Some(found.view.id)).await?;
         market_sync::run_now(api, wish.id, Instant::now() + WAIT_MAX).await?;
@@ -380,6 +399,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             .choice
             .ok_or_else(|| internal("choice"));
     }
+
     if found.signed.is_some() {
         let there = fetch_offers(api, &wish, Contact::Markets).await?.offers;
         if there.iter().all(|other| other.view.id != found.view.id) {
@@ -389,6 +409,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             .into());
         }
     }
+
     if let Some(claim) = claim {
         match domain_file::fetch(api.system().environment(), &claim)
             .await
@@ -409,6 +430,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             }
         }
     }
+
     switches::begin(api, &wish, None).await?;
     // Those calls took time, in which a value or the user's terms may have changed.
     let again = ChoiceRequest {
@@ -428,6 +450,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     let end = Instant::now() + WAIT_MAX;
     let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
     let mut choice = outcome(api, wish.id, end).await?;
+
     if choice.state == ChoiceState::Lent
         && peers
             .iter()
@@ -448,6 +471,7 @@ async fn outcome(api: &Api, id: IntentId, end: Instant) -> Reply<ChoiceJson> {
             sleep(LOOK_EVERY).await;
             continue;
         }
+
         let choice = views::wish(api, wish)
             .await?
             .choice

@@ -175,6 +175,7 @@ async fn ask(
     let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
     let slow = slow?;
     let schedule = api.kept::<Schedule>();
+
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
         let lacks_quotes = slow.contains(client.url())
             || schedule.error(wish.id, client.url(), Work::Read).is_some();
@@ -205,6 +206,7 @@ async fn viewed(
         {
             continue;
         }
+
         // A stranger can invent purposes, and all unknown ones have the same terms.
         let purpose = &signed.offer.purpose;
         let name = if purpose.is_known() {
@@ -221,6 +223,7 @@ async fn viewed(
                 .await?;
             terms.insert(name.clone(), set);
         }
+
         found.push(FoundOffer {
             view: OfferView::of_board(&signed, terms[&name].as_ref()),
             signed: Some(signed),

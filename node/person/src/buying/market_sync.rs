@@ -164,6 +164,7 @@ impl Schedule {
             };
             (before * 2).clamp(first, longest)
         });
+
         // Only reading is repeated after it has succeeded.
         if error.is_some() || key.2 == Work::Read {
             tried.insert(
@@ -237,6 +238,7 @@ pub async fn keep_running(api: Api) {
                     () = sleep(wait) => {}
                 }
             };
+
             tokio::select! {
                 () = work => {}
                 _ = changes.changed() => {}
@@ -259,6 +261,7 @@ async fn run_due(api: &Api) -> Reply<Duration> {
             .map(|job| schedule.wait(job))
             .fold(WAIT_MAX, Duration::min));
     }
+
     let visits = markets
         .iter()
         .map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
@@ -331,6 +334,7 @@ async fn visit(
         {
             continue;
         }
+
         let outcome = if is_silent {
             Err(MarketError::Unreachable)
         } else {
@@ -419,6 +423,7 @@ async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
         let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else {
             break;
         };
+
         let posts = page
             .items
             .iter()

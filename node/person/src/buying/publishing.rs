@@ -87,6 +87,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         None => None,
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
+
     let drafted = match api.output(draft(peer.clone())).await {
         Err(failure) if needs_letter(failure.id) => {
             peer = None;
@@ -98,6 +99,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         "text-too-long" => views::misuse(failure.id, failure),
         _ => failure,
     })?;
+
     let mut json = WishPreviewJson {
         via: WishChannel::Market.into(),
         category: need.category.as_str().to_owned(),
@@ -114,6 +116,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         says: non_empty(&need.says),
         ..WishPreviewJson::default()
     };
+
     if let Some(company) = company {
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
         let set = api
@@ -122,10 +125,12 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
                 purpose,
             })
             .await?;
+
         // The built-in terms describe what Allod does, and mean nothing to a company without it.
         if peer.is_some() || set.name != BUILT_IN {
             json.clauses = set.clauses.iter().map(Into::into).collect();
         }
+
         json.published_at = wish
             .markets
             .iter()
@@ -145,6 +150,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     } else {
         json.markets = markets_for(api, &wish).await?;
     }
+
     json.digest = views::digest(&json);
     Ok(WishPreview {
         wish,
@@ -165,6 +171,7 @@ async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
             .map(|(market, _)| MarketUseJson::new(market, None))
             .collect());
     }
+
     let markets = Vec::from_iter(
         views::markets(api)
             .await?
@@ -254,6 +261,7 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }
+
     let WishPreview {
         wish,
         need: Need { tells, says, .. },
@@ -277,6 +285,7 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
         }
         None => api.run(Fix(answers)).await?.1,
     };
+
     Ok(WishSentJson {
         via: json.via,
         files: Vec::new(),

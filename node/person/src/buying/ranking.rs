@@ -93,6 +93,7 @@ impl Ranker {
             .and_then(|view| self.cost(&view.offer.price).ok())
             .map(|cost| cost.total);
         let is_metered = is_metered(offers);
+
         let judged = offers.iter().zip(twins(offers)).map(|(view, twin)| {
             let (mut json, total) = self.judge(view, is_metered);
             json.same_as = twin.map(|twin| twin.id.long());
@@ -106,6 +107,7 @@ impl Ranker {
             }
             (json, total)
         });
+
         let ranked = judged.sorted_by_cached_key(|(json, total)| {
             let price = total
                 .as_ref()
@@ -119,6 +121,7 @@ impl Ranker {
                 json.offer.clone(),
             )
         });
+
         let usage = if is_metered && self.typed.is_none() {
             self.usage()
         } else {
@@ -128,6 +131,7 @@ impl Ranker {
             Some((kwh, _)) if is_metered => Some(u64::from(*kwh)),
             _ => None,
         };
+
         Ranking {
             items: ranked.map(|(json, _)| json).collect(),
             currency: currency.cloned(),
@@ -193,6 +197,7 @@ impl Ranker {
                 )
             }
         };
+
         let requires = Vec::from_iter(
             offer
                 .requires
@@ -204,6 +209,7 @@ impl Ranker {
         } else {
             "coarse_readings"
         };
+
         let reasons = cost.iter().flat_map(|cost| {
             [
                 cost.scaled_from_days.map(|_| "few_days"),
@@ -218,6 +224,7 @@ impl Ranker {
             .and_then(|(most, total)| most.minus(total));
         let is_typed = via == OfferSource::Typed;
         let current = is_current(view);
+
         let mut json = ComparedJson {
             offer: view.id.long(),
             name: offer.name.clone(),
@@ -262,6 +269,7 @@ impl Ranker {
             terms: offer.terms.clone(),
             valid: (!is_typed).then_some(Time(offer.until)),
         };
+
         if !is_typed {
             clean(&mut json);
         }
@@ -312,6 +320,7 @@ fn even_year(api: &Api, kwh: u32) -> Year {
             .cast_signed()
             / 1_000
     };
+
     let days = (0..=365)
         .rev()
         .map(midnight)
@@ -377,6 +386,7 @@ fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
             )
     };
     let mut earlier = BTreeMap::<_, Vec<&OfferView>>::new();
+
     Vec::from_iter(offers.iter().map(|view| {
         let key = match &view.origin {
             Origin::Typed { .. } => return None,
@@ -422,6 +432,7 @@ fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
             .collect(),
         kwh: rate.kwh.into(),
     };
+
     TariffJson {
         currency: price.currency.clone(),
         once: price.once.into(),

@@ -122,6 +122,7 @@ async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
         }
     };
     let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
+
     let wish = api
         .output(wishes::Add {
             text: new.text,
@@ -183,6 +184,7 @@ async fn compare_offers(
             .filter(|one| !one.has_ended())
             .map(|one| one.view),
     );
+
     // The chosen offer stays listed after its seller withdraws it.
     if let Some(deal) = wish.deal
         && !matches!(deal.state, DealState::Failed(_))
@@ -190,6 +192,7 @@ async fn compare_offers(
     {
         offers.push(deal.offer);
     }
+
     let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
     let Ranking {
         items,
@@ -234,6 +237,7 @@ async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
             ));
         }
     };
+
     let id = api
         .output(AddOffer {
             wish: wish.id.long(),

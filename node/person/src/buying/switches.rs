@@ -132,6 +132,7 @@ impl Switches {
         let Some(switch) = self.of(wish) else {
             return Ok(None);
         };
+
         let (old, cancelled) = old_contract(api, wish, &switch).await?.unzip();
         let stage = match (switch.stage(), cancelled.flatten()) {
             (SwitchStage::Confirmed, sent) if sent.is_some() || old.is_none() => SwitchStage::Done,
@@ -143,6 +144,7 @@ impl Switches {
             }
             (stage, _) => stage,
         };
+
         Ok(Some(SwitchJson {
             stage: stage.into(),
             replaces: old,
@@ -186,6 +188,7 @@ async fn old_contract(
     let Some(old) = switch.old else {
         return Ok(None);
     };
+
     let books = books(api).await?;
     let cancellations = Cancellation::all(api, &books).await?;
     let mut json = OldContractJson {
@@ -255,9 +258,11 @@ pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<
             }
             .into());
         }
+
         if typed.is_some() {
             wishes::Close(id.long()).run(tx)?;
         }
+
         let mut all: Switches = tx.get(&key)?.unwrap_or_default();
         all.0.retain(|id, _| kept.iter().any(|wish| wish.id == *id));
         all.0.insert(
@@ -291,6 +296,7 @@ pub async fn note(
             "names a quote request without a chosen offer",
         ));
     }
+
     if stage
         .as_deref()
         .is_some_and(|word| SwitchStage::parse(word).is_none())
@@ -300,6 +306,7 @@ pub async fn note(
             "is not chosen, confirmed, done or dropped",
         ));
     }
+
     let old = match replaces.as_deref() {
         None | Some(OldContractJson::NONE) => None,
         Some(OldContractJson::CURRENT) => Some(Old::Current),
@@ -309,6 +316,7 @@ pub async fn note(
         Some(_) => return Err(bad_parameter("replaces", "names no contract")),
     };
     let id = wish.id;
+
     api.change_row(move |all: &mut Switches| {
         let switch = all.0.entry(id).or_default();
         if let Some(stage) = stage {
@@ -333,6 +341,7 @@ pub async fn mark_replaced(
     if all.0.is_empty() {
         return Ok(described);
     }
+
     for wish in api.output(wishes::List).await?.iter().rev() {
         let Some(switch) = all
             .of(wish)
@@ -343,6 +352,7 @@ pub async fn mark_replaced(
         let Some(contract) = switch.old.and_then(|old| old.contract(books)) else {
             continue;
         };
+
         let last = records(books, contract).next();
         let Some(json) = described
             .iter_mut()
@@ -350,6 +360,7 @@ pub async fn mark_replaced(
         else {
             continue;
         };
+
         // A payment for a quarter or longer is a renewal, and never a final bill.
         let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
         let paid_after_days = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added)));

@@ -129,6 +129,7 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
                     .map(problem),
             )
         };
+
         let having = boxes
             .iter()
             .filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
@@ -163,6 +164,7 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
     };
     let switches = api.row::<Switches>().await?;
     let mut all = Vec::new();
+
     for wish in wishes {
         let typed = switches.typed_choice(api, &wish).await?;
         let switch = switches.describe(api, &wish).await?;

@@ -30,6 +30,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
             .entry(note.folder)
             .and_modify(|folder| folder.waiting.insert(0, note.waiting));
     }
+
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page {
             limit: PAGE_MAX,
@@ -48,6 +49,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
                     .is_some_and(|rest| rest.ends_with([':', '/']))
             })
         };
+
         // An interrupted file may have been imported only in part, so it still waits.
         let waits =
             |waiting: &Waiting| waiting.why == CollectWhy::Interrupted || !is_imported(waiting);
@@ -99,12 +101,14 @@ async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>
         }
     };
     let Folders(before) = api.change_row(add).await?;
+
     if before.len() >= FOLDERS_MAX && !before.contains_key(&folder) {
         return Err(NodeRefusal::TooManyFolders {
             most: FOLDERS_MAX as u64,
         }
         .into());
     }
+
     watcher::wake(&api);
     collect_list(api, ListFolders::new()).await
 }
@@ -119,12 +123,14 @@ async fn collect_remove(api: Api, request: RemoveFolder) -> Reply<Items<Collecte
     let Folders(before) = api
         .change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known)))
         .await?;
+
     if !before.keys().any(&is_it) {
         return Err(NodeRefusal::NotCollected {
             folder: request.folder,
         }
         .into());
     }
+
     GivenUp::forget(&api, move |note| is_it(&note.folder)).await?;
     collect_list(api, ListFolders::new()).await
 }

@@ -101,6 +101,7 @@ pub async fn watch(api: Api) {
                     });
                 known.insert(id, stamps);
             }
+
             let pause = known
                 .values()
                 .map(|stamps| stamps.pause)
@@ -155,6 +156,7 @@ impl<'v> FolderScan<'v> {
             before.done.insert(note.stamp);
             self.noted.insert(note.waiting.file);
         }
+
         let path = PathBuf::from(&self.path);
         let home = self.api.home().to_owned();
         let mut gone: HashSet<u64> = self.folder.marks.keys().copied().collect();
@@ -172,6 +174,7 @@ impl<'v> FolderScan<'v> {
                     ready.push(seen);
                 }
             }
+
             // Use the faster of the last two scans, since the disk may have been asleep.
             stamps.pause = began.elapsed().min(before.scan_took.unwrap_or_default()) * PAUSE_FACTOR;
             stamps.scan_took = Some(began.elapsed());
@@ -182,9 +185,11 @@ impl<'v> FolderScan<'v> {
             Ok((stamps, ready, gone))
         })
         .await?;
+
         if self.folder.marks.len() >= MARKS_MAX {
             self.folder.marks.retain(|id, _| !gone.contains(id));
         }
+
         for seen in ready {
             self.read(&seen).await?;
             stamps.done.insert(seen.stamp);
@@ -192,6 +197,7 @@ impl<'v> FolderScan<'v> {
                 return Ok(Stamps::default());
             }
         }
+
         let mails = std::mem::take(&mut self.mails);
         self.write_mail(mails).await?;
         self.save().await?;
@@ -203,6 +209,7 @@ impl<'v> FolderScan<'v> {
         if self.folder == self.saved {
             return Ok(true);
         }
+
         self.saved = self.folder.clone();
         let path = self.path.clone();
         let folder = self.folder.clone();
@@ -230,6 +237,7 @@ impl<'v> FolderScan<'v> {
             ))
         })
         .await?;
+
         let file = seen
             .file
             .path
@@ -238,6 +246,7 @@ impl<'v> FolderScan<'v> {
             .display()
             .to_string();
         self.folder.waiting.retain(|waiting| waiting.file != file);
+
         // So far the node holds only a few checked words about the file. Most files end here, and
         // cost no write.
         let files = match looked {
@@ -254,6 +263,7 @@ impl<'v> FolderScan<'v> {
             }) => return self.clear(&file).await,
             looked => looked.into_files(),
         };
+
         self.note(
             seen,
             self.waiting(&file, &seen.file.name, CollectWhy::Interrupted),
@@ -291,6 +301,7 @@ impl<'v> FolderScan<'v> {
             if is_original(&name) {
                 continue;
             }
+
             let is_whole_file = name == seen.file.name;
             let bytes = match content {
                 Content::Mail(mail) => {
@@ -317,6 +328,7 @@ impl<'v> FolderScan<'v> {
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
+
             let why = match self
                 .import(&name, bytes, &mut budget, &mut import, cut.take())
                 .await
@@ -327,6 +339,7 @@ impl<'v> FolderScan<'v> {
                 }
                 outcome => outcome?,
             };
+
             if let Some(why) = why {
                 *if why.is_given_up() {
                     &mut given_up
@@ -336,10 +349,12 @@ impl<'v> FolderScan<'v> {
             }
             mark.open_ended = if is_open_ended { import.clone() } else { None };
         }
+
         if let Some(waiting) = waits {
             self.folder.waiting.insert(0, waiting);
             self.folder.waiting.truncate(WAITING_MAX);
         }
+
         let has_room =
             self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id());
         if given_up.is_none() && has_room {
@@ -400,6 +415,7 @@ impl<'v> FolderScan<'v> {
             );
             Ok(read.map(|read| (read.format.is_paper().then_some(bytes), read)))
         });
+
         let (original, mut read) = match read.await {
             Ok(Ok(read)) => read,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(CollectWhy::Question)),
@@ -417,16 +433,19 @@ impl<'v> FolderScan<'v> {
         } = read;
         strip_origins(&mut records);
         let kinds = records.kinds();
+
         if format == Format::Allod
             || kinds.iter().any(Kind::is_reserved)
             || !records.subjects().is_empty()
         {
             return Ok(None);
         }
+
         // A downloads folder is full of manuals and tickets.
         if is_no_bill(format, &records) {
             return Ok(None);
         }
+
         let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
         if is_full
             || !budget.takes_all(&records)
@@ -437,6 +456,7 @@ impl<'v> FolderScan<'v> {
         if contradiction(self.api, format, &records).await?.is_some() {
             return Ok(Some(CollectWhy::Question));
         }
+
         let dry_run = would_leave(self.api, &kinds).await?;
         if let Some(cut) = cut
             && !dry_run
@@ -446,6 +466,7 @@ impl<'v> FolderScan<'v> {
                 .records
                 .saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);
         }
+
         let writing = Writing {
             name: name.to_owned(),
             import: import.clone().map(whole_id).transpose()?,
@@ -464,10 +485,12 @@ impl<'v> FolderScan<'v> {
                     .await?
             }
         };
+
         if !dry_run {
             self.count(&imported);
             import.clone_from(&imported.import);
         }
+
         Ok(
             (!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0)
                 .then_some(CollectWhy::Lent),

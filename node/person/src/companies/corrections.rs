@@ -49,6 +49,7 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
         Change::NoCompany => (CorrectionKind::NoCompany, None),
         Change::Leave => (CorrectionKind::Leave, None),
     };
+
     CorrectionJson {
         correction: correction.id.clone(),
         at: correction.at.map(Time),
@@ -177,6 +178,7 @@ fn guess_of(books: &Books, id: &str) -> Reply<PaymentGuessJson> {
             credit,
         })
     };
+
     let found = find(&books.payments, false, None)
         .or_else(|| find(&books.left_out, false, None))
         .or_else(|| find(&books.refunds, true, None))

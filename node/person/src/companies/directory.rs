@@ -86,6 +86,7 @@ impl Directory {
             keys.iter()
                 .for_each(|key| by_key.entry(key).or_default().push(listed));
         }
+
         let home = country::code(country);
         let only = |key: &str, wrote: bool| {
             let found = by_key
@@ -98,6 +99,7 @@ impl Directory {
                 .exactly_one()
                 .ok()
         };
+
         let of = |entry: &Entry| {
             let mut keys =
                 Vec::from_iter(entry.senders.first().map(|best| (key(&best.sender), true)));
@@ -106,6 +108,7 @@ impl Directory {
             if !entry.keys.is_empty() {
                 keys.extend([(key(&entry.name), false), (short_key(&entry.name), false)]);
             }
+
             let listed = keys.iter().find_map(|(key, wrote)| only(key, *wrote));
             let mut named = keys
                 .iter()

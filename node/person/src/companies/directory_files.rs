@@ -102,6 +102,7 @@ pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<Directo
             ..(*listed).clone()
         }
     };
+
     Ok(DirectoryJson {
         companies: directory.companies.len(),
         date: directory.date.clone(),
@@ -165,6 +166,7 @@ pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
         if let Some((_, all)) = parsed.as_ref().filter(|(known, _)| *known == stamps) {
             return Ok(Arc::clone(all));
         }
+
         let read = |name: &&str| {
             serde_json::from_slice::<Directory>(&fs::read(home.join(name)).ok()?).ok()
         };
@@ -173,6 +175,7 @@ pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
             all.date = all.date.or(list.date);
             all.companies.extend(list.companies);
         }
+
         let all = Arc::new(all);
         *parsed = Some((stamps, Arc::clone(&all)));
         Ok(all)
@@ -196,6 +199,7 @@ async fn update(api: &Api, from: String) -> Reply<()> {
         }
         .into(),
     };
+
     let fetched = match Path::new(&from).is_absolute() {
         true => None,
         false => Some(
@@ -207,6 +211,7 @@ async fn update(api: &Api, from: String) -> Reply<()> {
     };
     let home = api.home().to_owned();
     let now = now(api);
+
     blocking(move || {
         let bytes = fetched
             .or_else(|| read_file(Path::new(&from)))
@@ -264,6 +269,7 @@ fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
         countries,
         known_as,
     } = &listed;
+
     let is_sound = chain!([company], email, address, web, domain, runs, countries)
         .all(|text| plain_lines(text) == *text)
         && email.iter().all(|email| is_email(email))
@@ -281,6 +287,7 @@ fn with_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
             .chain(&listed.runs)
             .map(|name| key(name)),
     );
+
     // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
     let brand = listed.domain.as_deref().map(|domain| key(label(domain)));
     keys.extend(brand.filter(|brand| key(&listed.company).starts_with(brand)));
@@ -331,6 +338,7 @@ fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedCompanyJson>)> {
                 .filter_map(|one| filled(one.as_str()?))
                 .collect()
         };
+
         Some(ListedCompanyJson {
             company: text("name")?,
             email: text("email").filter(|email| is_email(email)),
@@ -344,6 +352,7 @@ fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedCompanyJson>)> {
             known_as: None,
         })
     };
+
     Some((
         filled(file["date"].as_str()?)?,
         companies.iter().filter_map(read).collect(),
@@ -363,6 +372,7 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
         .delimiter(b';')
         .flexible(true)
         .from_reader(text.as_bytes());
+
     let titles: Vec<String> = table
         .headers()
         .ok()?
@@ -379,6 +389,7 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
     let web = column("contact", "url");
     let addresses = ["contact", "organisme"]
         .map(|whose| ["adresse", "cp", "ville"].map(|what| column(whose, what)));
+
     let read = |row: csv::StringRecord| {
         let cell = |column: Option<usize>| filled(row.get(column?)?);
         let address = |[street, postcode, city]: [Option<usize>; 3]| {
@@ -389,6 +400,7 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
                 cell(city)?
             ))
         };
+
         Some(ListedCompanyJson {
             company: cell(Some(name))?,
             email: cell(Some(email)).filter(|email| is_email(email)),

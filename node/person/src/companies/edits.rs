@@ -75,6 +75,7 @@ pub async fn companies_rename(
         .await?;
         return correct(&api, &sources, Vec::new(), &entry.id()).await;
     }
+
     let correction = match register
         .payee(&name)
         .filter(|other| other.id() != entry.id())
@@ -95,6 +96,7 @@ pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJs
     if who.id() == into.id() {
         return Err(NodeRefusal::SameCompany { name: into.name }.into());
     }
+
     for peer in who.peers.iter().chain(&into.peers) {
         if peer.state == PeerState::Pending {
             return Err(Refusal::PeerPending {
@@ -109,6 +111,7 @@ pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJs
             .into());
         }
     }
+
     let id = if into.keys.is_empty() && !who.keys.is_empty() {
         who.id()
     } else {
@@ -117,6 +120,7 @@ pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJs
     if !request.dry_run {
         return correct(&api, &sources, vec![into.merge(&who)], &id).await;
     }
+
     let mut all = sources.books.corrections.all().to_vec();
     all.push(Correction {
         at: Some(next_time(&api, &sources.books.corrections)),
@@ -140,6 +144,7 @@ pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJs
     if category.is_none() && request.contract.is_none() {
         return Err(bad_parameter("category", "or contract is needed"));
     }
+
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
     let register = sources.join();
@@ -153,6 +158,7 @@ pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJs
         _ => Change::Contract(is_contract),
     });
     let changes = category.map(Change::Category).into_iter().chain(contract);
+
     correct(
         &api,
         &sources,
@@ -175,6 +181,7 @@ pub async fn companies_remove(
         }
         .into());
     }
+
     let mut made = Vec::new();
     if entry.is_only_typed() {
         entry.forget(&api).await?;
@@ -187,6 +194,7 @@ pub async fn companies_remove(
         .await?;
         made.extend(entry.corrections.iter().map(correction_json));
     }
+
     Ok(CompanyJson {
         unlisted: true,
         corrections: made,
@@ -200,9 +208,11 @@ pub async fn companies_reset(api: Api, ResetCompany { who }: ResetCompany) -> Re
     if entry.corrections.is_empty() {
         return Err(NodeRefusal::NotMerged { name: entry.name }.into());
     }
+
     for correction in std::mem::take(&mut entry.corrections) {
         undo(&api, &correction).await?;
     }
+
     shown(
         &api,
         &Register::read(&api)

@@ -104,6 +104,7 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
     if sources.is_empty() {
         return Ok(Arc::default());
     }
+
     let sources = sources.with_peers(api).await?;
     let peers = sources
         .peers
@@ -115,6 +116,7 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
     if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == basis) {
         return Ok(Arc::clone(all));
     }
+
     let mut entries = sources.join().listed();
     entries.retain(|entry| {
         !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty())
@@ -181,6 +183,7 @@ pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> 
     let requests = requests(api).await?;
     let directory = super::directory_files::load(api).await?;
     let country = sender(api).await?.country;
+
     let describe = |(entry, found): (&Entry, _)| {
         let loans = entry
             .peers
@@ -199,6 +202,7 @@ pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> 
             ..company
         }
     };
+
     let companies = entries
         .iter()
         .zip(directory.matches(entries, &country))
@@ -223,6 +227,7 @@ pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Co
         .filter(|time| !time.is_empty())
         .cloned()
         .collect_vec();
+
     times.extend(
         peers
             .iter()
@@ -233,6 +238,7 @@ pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Co
     if times.is_empty() {
         times.extend(typed.iter().filter_map(|typed| typed.text("added")));
     }
+
     let ways = [
         (KnownBy::Mail, !senders.is_empty()),
         (KnownBy::Bank, paid.is_some()),
@@ -244,6 +250,7 @@ pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Co
         .filter(|loan| loan.state == GrantState::Active)
         .max_by_key(|loan| loan.from);
     let holds = holds(entry, loans);
+
     CompanyJson {
         shop: holds.is_empty()
             && peers.is_empty()
@@ -290,6 +297,7 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
             by: by.into(),
         });
     };
+
     for loan in loans {
         let runs = matches!(loan.state, GrantState::Active | GrantState::Suspended);
         let since = known_time(loan.from);
@@ -303,12 +311,14 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
             );
         }
     }
+
     for sender in &entry.senders {
         add("email", &sender.first, sender.proven, KnownBy::Mail);
         if sender.ads < sender.mails {
             add("address", &sender.first, false, KnownBy::Mail);
         }
     }
+
     if let Some(paid) = entry.paid.as_ref().filter(|paid| !paid.is_at_a_till()) {
         if paid.may_show_account() {
             add(
@@ -320,6 +330,7 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
         }
         add("address", &paid.first, false, KnownBy::Bank);
     }
+
     let mut denied = Vec::new();
     for (what, since) in entry.notes() {
         match since {
@@ -327,6 +338,7 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
             None => denied.push(what),
         }
     }
+
     found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
     found
         .into_iter()

@@ -77,6 +77,7 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
     };
     let mut items = Vec::new();
     let mut unchanged = 0;
+
     for mut sender in request.senders {
         // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
         let is_own = !sender.proven
@@ -86,10 +87,12 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
         if is_own || is_removed(&books, &sender) {
             continue;
         }
+
         sender.host.clear();
         if !is_email(&sender.reply) {
             sender.reply.clear();
         }
+
         let before = known.get(&sender.sender);
         if before.is_none() && known.len() + items.len() >= SENDERS_MAX {
             continue;
@@ -98,12 +101,14 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
             merged.merge(sender);
             sender = merged;
         }
+
         if before == Some(&sender) {
             unchanged += 1;
         } else {
             items.push(item(sender)?);
         }
     }
+
     let import = request.import.map(whole_id).transpose()?;
     let writing = Writing {
         name: request.name,
@@ -130,6 +135,7 @@ fn item(sender: Sender) -> Reply<ImportItem> {
         id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))?,
     };
     let members = json!(sender);
+
     let fields = FIELDS
         .into_iter()
         .filter(|name| members[name] != "")

@@ -78,6 +78,7 @@ impl PayeeSummary {
                 }
             }
         }
+
         let prices = books.contracts.iter().map(|one| {
             (
                 payee::key(&one.name),
@@ -91,6 +92,7 @@ impl PayeeSummary {
         let all = all
             .into_iter()
             .map(|(key, one)| Self::of(books, &one, prices.remove(key).unwrap_or_default()));
+
         all.sorted_by_cached_key(|one| {
             (
                 one.paid.is_none(),
@@ -139,6 +141,7 @@ impl PayeeSummary {
                 is_company |= is_bound && !payee.is_charge();
             }
         }
+
         if let Some(paid) = &mut paid {
             let said = books
                 .corrections
@@ -146,6 +149,7 @@ impl PayeeSummary {
                 .and_then(|said| said.is_contract);
             paid.contract = said.unwrap_or(is_bound || !contracts.is_empty());
         }
+
         let commonest = counted
             .categories
             .iter()
@@ -160,6 +164,7 @@ impl PayeeSummary {
             currencies,
         };
         let keys = [key(&payee.name), short_key(&payee.name)];
+
         Self {
             payee: Arc::clone(payee),
             keys,

@@ -62,6 +62,7 @@ pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
             .filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
         cache.loans = Some(loans.into_group_map());
     }
+
     Ok(cache
         .loans
         .iter()
@@ -87,6 +88,7 @@ impl Cache {
                 self.loans = None;
             }
         }
+
         self.revision = Some(revision);
         Ok(())
     }
@@ -100,6 +102,7 @@ impl Cache {
             (Some(loans), None) => drop(loans.remove(&id)),
             (None, _) => {}
         }
+
         match peer {
             Some(peer) => self.peers.insert(id, peer),
             None => self.peers.remove(&id),

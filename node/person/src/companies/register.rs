@@ -68,6 +68,7 @@ impl CachedSources {
                 Reverse(sender.mails),
             )
         });
+
         Ok(Arc::new(Self {
             revision,
             typed,
@@ -197,6 +198,7 @@ impl Register {
             .senders
             .iter()
             .for_each(|sender| register.add_sender(sender.clone()));
+
         for tally in known.payees.iter() {
             let known = register.place(&tally.keys);
             // A transfer may go to a friend and a fee names nobody, so neither makes an entry
@@ -211,6 +213,7 @@ impl Register {
             entry.is_aside |= known.is_none() && (tally.paid.is_none() || is_removed());
             entry.add_payments(tally);
         }
+
         // A correction must be found by its name also when nothing else shows that name.
         for correction in corrections
             .all()
@@ -222,6 +225,7 @@ impl Register {
                 register.entries[place].is_aside = true;
             }
         }
+
         register
             .entries
             .iter_mut()
@@ -231,6 +235,7 @@ impl Register {
             if register.petnames.is_empty() && entry.senders.is_empty() {
                 continue;
             }
+
             let mut peers = register
                 .petnames
                 .get(&key(&entry.name))
@@ -312,6 +317,7 @@ impl Register {
         .map(|brand| brand.name);
         let mut name = brand.unwrap_or(&sender.name).to_owned();
         let mut place = self.place(&[key(brand.unwrap_or(label(&sender.sender)))]);
+
         if place.is_none() {
             place = self.place(&[key(&name)]);
             // Anybody can open a mailbox under the name of a company that writes from its own
@@ -322,9 +328,11 @@ impl Register {
                 place = None;
             }
         }
+
         let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
         keys.extend(brand.map(|_| key(&sender.name)));
         let place = place.or_else(|| self.place(&keys));
+
         // A company that gets letters could send mail under another's name, and so receive that
         // one's letters too.
         if let Some(entry) = place
@@ -336,6 +344,7 @@ impl Register {
                 own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own)
             });
         }
+
         let place = self.entry(place, &name, &keys);
         self.domains.insert(sender.sender.clone(), place);
         let entry = &mut self.entries[place];
@@ -450,6 +459,7 @@ impl Register {
                     .collect(),
             );
         }
+
         let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
         let peers = self.petnames.values().flatten().filter(is_meant);
         Some(
@@ -492,6 +502,7 @@ impl Register {
                     .iter()
                     .any(|peer| peer.state == PeerState::Pending)
         });
+
         let is_exact = |(place, id): &(usize, String)| {
             self.entries[*place]
                 .peers
@@ -501,11 +512,13 @@ impl Register {
         if peers.iter().any(is_exact) {
             peers.retain(is_exact);
         }
+
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
         let mut named = self.named(who);
         if named.is_none() && !peers.is_empty() {
             named = self.found(&short_key(who));
         }
+
         if let Some(company) = named {
             peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
             // A friend or customer who was paid by transfer does not count as a second company.
@@ -515,6 +528,7 @@ impl Register {
                 named = None;
             }
         }
+
         let peers = peers.into_iter().map(|(place, id)| (place, Some(id)));
         named
             .map(|place| (place, None))

@@ -98,6 +98,7 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
             Value::text(checked.ok_or_else(|| bad_detail(what.trim_start_matches("contract_")))?),
         ));
     }
+
     let _lock = lock(&api).await;
     let entry = Register::read(&api).await?.take_or_add(&name)?;
     entry
@@ -128,6 +129,7 @@ async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
                 .get_or_insert_with(|| since.clone());
         }
     }
+
     let notes = notes
         .into_iter()
         .map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
@@ -161,6 +163,7 @@ async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<Compa
         .take(DISCOVERED_MAX)
         .collect();
     let before = api.change_row(move |row| *row = Discovered(listed)).await?;
+
     entries.retain(|entry| {
         !entry
             .keys

@@ -63,6 +63,7 @@ impl StoredRecord {
                 .map(|(name, field)| (name.to_string(), json::to_json(&field.value)))
                 .collect(),
         });
+
         Ok(all
             .sorted_by(|one, other| one.path.cmp(&other.path))
             .collect())
@@ -156,6 +157,7 @@ pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<(
             input: Input::Typed(value),
         });
     }
+
     if !items.is_empty() {
         api.run(command::Set {
             items,

@@ -53,6 +53,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
         if !is_unknown {
             continue;
         }
+
         let first = UncategorizedPayee {
             payee,
             payments: 0,
@@ -68,12 +69,14 @@ fn largest(books: &Books) -> UnknownPayeesJson {
             one.last = payment.day;
         }
     }
+
     let Some((main, (_, total))) = spent
         .into_iter()
         .max_by_key(|(currency, (count, _))| (*count, *currency))
     else {
         return UnknownPayeesJson::default();
     };
+
     let is_left = |payee| {
         books
             .corrections
@@ -88,6 +91,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
         .take(ASKED_MAX);
     let mut items = Vec::new();
     let mut sum = Decimal::ZERO;
+
     for ((_, currency), one) in asked {
         if currency == main {
             sum += one.amount;
@@ -100,6 +104,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
             last: one.last.to_string(),
         });
     }
+
     let share = (sum * Decimal::ONE_HUNDRED)
         .checked_div(total)
         .and_then(|share| share.round().to_u64());
@@ -135,6 +140,7 @@ pub async fn unknown_payees_answer(
             })?;
         Ok(entry.correction(change))
     };
+
     let corrections = request
         .answers
         .iter()

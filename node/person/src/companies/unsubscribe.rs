@@ -63,6 +63,7 @@ pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<Unsu
     } else {
         UnsubscribeState::Offered
     };
+
     if offers.iter().any(|(_, list)| is_agreed(list)) {
         offers.retain(|(_, list)| is_agreed(list));
         let mut outcome = Ok(());
@@ -72,6 +73,7 @@ pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<Unsu
         outcome?;
         state = UnsubscribeState::Unsubscribed;
     }
+
     let lists = offers.into_iter().map(|(_, list)| list).collect();
     Ok(UnsubscribeJson {
         id: entry.id(),
@@ -106,6 +108,7 @@ pub async fn companies_unsubscribed(
     if left.is_empty() {
         return Ok(Items::all(all));
     }
+
     let mut objections = StoredRecord::all(&api, "request").await?;
     objections.retain(|letter| {
         letter
@@ -118,6 +121,7 @@ pub async fn companies_unsubscribed(
             let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else {
                 continue;
             };
+
             let is_late = |ad: &Timestamp| ad.since(*at) > GRACE;
             all.push(UnsubscribedJson {
                 company: entry.name.clone(),

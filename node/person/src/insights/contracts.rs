@@ -36,6 +36,7 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
             currency: paid.currency.to_string(),
         }),
     };
+
     let marked = |(place, contract): (usize, &Contract)| ContractJson {
         record: last_record(books, contract).to_owned(),
         label: labels
@@ -78,6 +79,7 @@ async fn labels(api: &Api, books: &Books) -> Reply<Labels> {
     if records.is_empty() {
         return Ok(HashMap::new());
     }
+
     with_index(api, move |index| {
         records
             .iter()

@@ -45,6 +45,7 @@ pub async fn means(
             let Some((day, (group, value))) = day.zip(figure(row, measure, unit)) else {
                 return;
             };
+
             let ranked = (
                 group == IN_BED,
                 Device::named(row.label("device")),
@@ -60,6 +61,7 @@ pub async fn means(
     for (day, (_, group, value)) in figures.await? {
         totals.of(step.around(day), unit, group).add(value);
     }
+
     let mean = |sum: Total<'static>| Total {
         amount: (sum.amount / Decimal::from(sum.count)).round_dp(2),
         ..sum

@@ -62,9 +62,11 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
         rows
     })
     .await?;
+
     if rows.is_empty() {
         return Ok(Vec::new());
     }
+
     let mut places = HashMap::new();
     for (place, contract) in books.contracts.iter().enumerate() {
         for payment in contract.payments.iter().map(|at| &books.payments[*at]) {
@@ -74,6 +76,7 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
             );
         }
     }
+
     let found = rows.into_iter().filter_map(|(id, name, payments)| {
         let (contract, behind_days) = *payments
             .split(' ')
@@ -108,6 +111,7 @@ pub async fn given(api: &Api, books: &Books) -> Reply<HashMap<usize, String>> {
             .ok();
         }
     }
+
     Ok(newest
         .into_iter()
         .map(|(place, one)| (place, one.name))
@@ -132,6 +136,7 @@ pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<
     if name.chars().count() > CONTRACT_NAME_MAX {
         return Err(bad_detail("contract"));
     }
+
     let has_it = |contract: &Contract| {
         contract
             .payments
@@ -148,6 +153,7 @@ pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<
     let _lock = lock(api).await;
     let mut former = stored(api, books).await?;
     former.retain(|one| one.contract == place);
+
     if !name.is_empty() {
         let new = || format!("{KIND}/name-{:x}", fingerprint(payment.as_bytes()));
         let record = former.pop().map_or_else(new, |one| one.record);
@@ -161,6 +167,7 @@ pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<
         )
         .await?;
     }
+
     for one in former {
         remove(api, &one.record).await?;
     }
@@ -172,6 +179,7 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     if api.is_company() || kind.is_some_and(|kind| kind.as_str() != "transaction") {
         return Ok(());
     }
+
     let _lock = lock(api).await;
     let orphans = with_index(api, |index| {
         let mut names = Vec::new();
@@ -187,6 +195,7 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
         names.retain(|(_, payments)| payments.split(' ').all(is_gone));
         names
     });
+
     for (record, _) in orphans.await? {
         remove(api, &record).await?;
     }

@@ -81,6 +81,7 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
         let means = health::means(&api, &of, days.clone(), step).await?;
         return Ok(means.iter().map(|mean| sum_json(mean, &days)).collect());
     }
+
     let books = books(&api).await?;
     let all = |flow| Filter::of(flow, days.clone());
     let mut totals = match (is_name, of.as_str()) {
@@ -113,9 +114,11 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
             books.totals(&filter, step, group.unwrap_or(Group::Payee))
         }
     };
+
     if largest.is_some() {
         totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
     }
+
     let alike =
         totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
     let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
@@ -171,6 +174,7 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
             before += earlier;
         }
     }
+
     let sources = usage
         .sources
         .iter()
@@ -179,6 +183,7 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
             from: from.to_string(),
             to: to.to_string(),
         });
+
     Some(MeterJson {
         group: usage.group.clone(),
         unit: usage.unit.clone(),
@@ -199,6 +204,7 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
     let Some(last) = newest else {
         return Default::default();
     };
+
     let days = shifted(last, -6)..=last;
     let refunds = Filter {
         category: Some(REFUNDS.to_owned()),
@@ -215,6 +221,7 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
                 .map_or("", |payee| payee.group);
             sum_json(&Total { group, ..total }, &days)
         };
+
         books
             .totals(&filter, Step::Whole, Group::Nothing)
             .into_iter()

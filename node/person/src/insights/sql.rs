@@ -29,6 +29,7 @@ async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
     let must_end = move || *stopping.borrow();
     let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
     let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
+
     let refuse = |error: rusqlite::Error| {
         if *api.stopping().borrow() {
             NodeRefusal::Stopping {}

@@ -101,6 +101,7 @@ pub async fn notice(
             .into());
         }
     };
+
     let mut notice = ContractNotice {
         kind: asked.kind,
         country,
@@ -109,6 +110,7 @@ pub async fn notice(
     if contracts::rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
         asked.reason.trim().clone_into(&mut notice.reason);
     }
+
     if let Some(contract) = contract {
         notice.renews = renews(contract);
         if all.len() > 1 || has_purchases(contract, &books) {
@@ -132,6 +134,7 @@ fn has_purchases(contract: &Contract, books: &Books) -> bool {
                 .is_some_and(|payee| payee.name == contract.name)
         })
         .count();
+
     // A short month must not look like a purchase, so two more are allowed.
     i64::try_from(count).unwrap_or(i64::MAX)
         > 366 / days_between(contract.last, contract.next).max(1) + 2
@@ -173,6 +176,7 @@ impl Cancellation {
                 let sent = posted.sent.on;
                 let last_day = standing::last_day(&letter, today);
                 let is_sure = letter.said_end().is_some();
+
                 // A company that was taken off the list is still known by its id.
                 let id = letter.addressee();
                 let (who, ids) = lookup::names(api, &id)
@@ -193,6 +197,7 @@ impl Cancellation {
             if one.right != RightWord::Cancel || one.state.is_void() {
                 continue;
             }
+
             // A peer chose its own name, so only a merge ties it to payments.
             let Ok(peer) = api
                 .output(command::Peer {
@@ -202,9 +207,11 @@ impl Cancellation {
             else {
                 continue;
             };
+
             let Ok((who, ids)) = lookup::names(api, &peer.id.long()).await else {
                 continue;
             };
+
             let sent = Day::of(one.asked.0);
             let price = match contracts_of(&ids, books)[..] {
                 [] => None,

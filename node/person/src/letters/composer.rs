@@ -53,9 +53,11 @@ impl<'c> Composer<'c> {
             facts,
             body: Vec::new(),
         };
+
         for key in ["title", "cite", "clock_cite"] {
             new.facts.insert(key, new.text(key));
         }
+
         new.add("greeting");
         new
     }
@@ -93,6 +95,7 @@ impl<'c> Composer<'c> {
                 "listed"
             }),
         );
+
         match notice.as_ref().filter(|notice| !notice.reason.is_empty()) {
             Some(notice) => {
                 self.facts.insert("reason", notice.reason.clone());
@@ -100,6 +103,7 @@ impl<'c> Composer<'c> {
             }
             None => self.add("body"),
         }
+
         if let Some(notice) = notice {
             self.add_with(
                 if notice.kind.is_tenancy() {
@@ -110,12 +114,14 @@ impl<'c> Composer<'c> {
                 notice.number.clone(),
             );
         }
+
         if corrections.len() < paths.len() {
             self.add_with(
                 "paths",
                 paths.iter().map(|path| label(path, self.lang)).join(", "),
             );
         }
+
         for correction in corrections {
             match correction {
                 Correction::Value { path, value } => {
@@ -141,10 +147,12 @@ impl<'c> Composer<'c> {
                 }
             }
         }
+
         if let Some(moving) = self.proceeding.move_notice() {
             self.add_with("number", moving.number.clone());
             self.add(&moving.role.word());
         }
+
         self.add_with("text", text.clone());
         self.add("clock");
         self.body.push(
@@ -180,6 +188,7 @@ impl<'c> Composer<'c> {
                 },
             );
         }
+
         let sent = |what| proceeding.last_posted(what).map(|posted| posted.sent);
         let days = [
             ("sent", sent(StepKind::Request).map(|step| step.on)),
@@ -203,6 +212,7 @@ impl<'c> Composer<'c> {
                 ),
             ),
         ];
+
         self.facts.extend(
             days.into_iter()
                 .filter_map(|(name, day)| Some((name, long_date(day?.0, lang)))),
@@ -215,6 +225,7 @@ impl<'c> Composer<'c> {
             self.facts.insert("company_address", lines);
             self.add("complaint");
         }
+
         let trouble = match proceeding.answer().map(|answer| answer.what) {
             Some(StepKind::Refused) => "refused",
             Some(_) => "partly",
@@ -231,6 +242,7 @@ impl<'c> Composer<'c> {
             "escalated",
         ]
         .into_iter();
+
         let story =
             story.filter(|key| ["asked", trouble].contains(key) || self.facts.contains_key(key));
         let story = story
@@ -245,12 +257,14 @@ impl<'c> Composer<'c> {
                 .map(|answer| answer.ground.clone())
                 .unwrap_or_default(),
         );
+
         if trouble == "partly" && text.is_empty() {
             let named = |asked: &String| {
                 law::text(proceeding.law, lang, &["question"], asked).unwrap_or(label(asked, lang))
             };
             self.add_with("missing", standing.missing.iter().map(named).join(", "));
         }
+
         self.body.extend(paragraphs(text));
         self.add(if is_complaint && !self.text("advice").is_empty() {
             "advice"
@@ -266,6 +280,7 @@ impl<'c> Composer<'c> {
         if !is_complaint {
             return self.for_company(what, has_address);
         }
+
         let authority = law::authority(
             proceeding.law,
             proceeding.governed_by(),
@@ -277,6 +292,7 @@ impl<'c> Composer<'c> {
             web: authority.web.clone(),
             ..LetterStep::default()
         };
+
         self.finish(
             step,
             vec![proceeding.authority.clone()],
@@ -318,6 +334,7 @@ impl<'c> Composer<'c> {
         if has_desk {
             to.push(self.text("desk"));
         }
+
         self.finish(
             LetterStep {
                 what,
@@ -348,6 +365,7 @@ impl<'c> Composer<'c> {
         if shows_email {
             from.extend(paragraphs(&sender.email));
         }
+
         to.extend(paragraphs(&step.address));
         let lang = self.lang.as_str().to_owned();
         let dated = long_date(self.today.0, self.lang);
@@ -362,6 +380,7 @@ impl<'c> Composer<'c> {
             body: self.body,
             name: sender.name.clone(),
         };
+
         let cites_its_law =
             self.proceeding.notice.is_none() && self.proceeding.move_notice().is_none();
         let foreign = cites_its_law
@@ -399,6 +418,7 @@ impl<'c> Composer<'c> {
         let template = of_rule
             .or_else(|| law::text(self.proceeding.law, self.lang, &self.tables, key))
             .unwrap_or_default();
+
         let filled = template
             .split('{')
             .map(|piece| match piece.split_once('}') {

@@ -32,6 +32,7 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
         to: standing.next_to.clone(),
         on: standing.next_on.end(),
     };
+
     RequestJson {
         request: proceeding.request.clone(),
         who: proceeding.who.clone(),
@@ -112,6 +113,7 @@ pub async fn list(
     if letters.is_empty() {
         return Ok(Items::of(api.output(rights::List { ours, page }).await?));
     }
+
     let mut all = over_allod(api, ours).await?;
     for mut proceeding in letters {
         proceeding
@@ -128,6 +130,7 @@ pub async fn list(
             .for_each(|own| own.text.clear());
         all.push(described(proceeding, today(api), false));
     }
+
     all.sort_by_key(|request| request.asked);
     Ok(Items::of(page.of(all, |request| request.request.clone())))
 }

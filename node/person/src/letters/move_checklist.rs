@@ -59,6 +59,7 @@ pub async fn tasks(
     for company in companies(api, &known.letters).await? {
         tasks.extend(known.company(company));
     }
+
     // Friends and assistants are not in the register.
     for (peer, &Holding { state, follows }) in &known.holders {
         let line = task(format!("peer/{peer}"), MoveRole::Other, peer.clone());
@@ -72,6 +73,7 @@ pub async fn tasks(
             &[],
         ));
     }
+
     // A statement names lenders, but not the bank that it comes from.
     for role in [
         MoveRole::Bank,
@@ -88,6 +90,7 @@ pub async fn tasks(
             tasks.insert(0, known.ticked(task(id, role, name), &[]));
         }
     }
+
     let country = plan
         .map_or(&current.lines, |plan| &plan.former)
         .get("country");
@@ -103,9 +106,11 @@ pub async fn tasks(
             &[],
         ));
     }
+
     if known.is_cancelled() {
         tasks.retain(|task| task.state == State::Outdated);
     }
+
     tasks.sort_by_key(|task| task.role);
     Ok(tasks)
 }
@@ -166,12 +171,14 @@ impl<'k> Known<'k> {
         let changed = has_moved.then_some(current.since);
         let mut written = Vec::new();
         let mut corrections = Vec::new();
+
         if let Some(plan) = plan {
             written = letters(api, plan).await?;
             written.retain(|letter| {
                 may_have_left(letter) || letter.last(StepKind::Withdrawn).is_none()
             });
         }
+
         if let Some(changed) = changed {
             corrections = over_allod(api, Some(true)).await?;
             corrections.retain(|one| {
@@ -184,6 +191,7 @@ impl<'k> Known<'k> {
                         .any(|path| path == ME || answers(path, ADDRESS_PATH))
             });
         }
+
         let paths = current
             .paths()
             .iter()
@@ -194,6 +202,7 @@ impl<'k> Known<'k> {
             .map(|plan| plan.day);
         let mut loans = peer_cache::loans(api, &books).await?;
         loans.retain(|loan| matches!(loan.state, GrantState::Active | GrantState::Suspended));
+
         let of_loan = |loan: &GrantView| match loan.mode {
             _ if loan.until.is_some_and(|until| Some(Day::of(until)) < due) => State::Fixed,
             Mode::Follow | Mode::Reference if loan.state == GrantState::Suspended => State::Paused,
@@ -208,6 +217,7 @@ impl<'k> Known<'k> {
         let holders = by_peer
             .filter_map(|(peer, loans)| Some((peer, holding(&loans, &paths, of_loan)?)))
             .collect();
+
         Ok(Self {
             plan,
             connected,
@@ -228,6 +238,7 @@ impl<'k> Known<'k> {
         if peer.is_none() && !who.id.starts_with(ID_PREFIX) {
             return None;
         }
+
         let lent = peer.as_ref().and_then(|peer| self.holders.remove(peer));
         let letter = self.letters.iter().rfind(|letter| {
             company.ids.contains(&letter.addressee())
@@ -242,6 +253,7 @@ impl<'k> Known<'k> {
         } else {
             who.clone().for_a_contract()
         };
+
         let state = match (letter, lent) {
             _ if correction.is_some() => State::Sent,
             (Some(letter), _) if self.is_outdated(written(letter)) => State::Outdated,
@@ -252,6 +264,7 @@ impl<'k> Known<'k> {
             _ if peer.is_some() || recipient.is_confirmed() => State::Untold,
             _ => State::Unaddressed,
         };
+
         let request = correction
             .map(|one| &one.request)
             .or(letter.map(|letter| &letter.request))

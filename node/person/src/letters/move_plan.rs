@@ -84,6 +84,7 @@ impl Plan {
         let Some(mut plan) = api.row::<Stored>().await?.0 else {
             return Ok(None);
         };
+
         // A letter asks for the country if it is missing. Giving it changes neither address.
         if plan.progress != Progress::Cancelled
             && !plan.new.contains_key("country")
@@ -146,6 +147,7 @@ impl Plan {
         {
             return Err(LetterRefusal::MoveOnHold {}.into());
         }
+
         Ok(plan.filter(|plan| match plan.progress {
             Progress::Pending => true,
             Progress::Moved | Progress::Done => plan.new == current.lines,
@@ -163,6 +165,7 @@ impl Plan {
             new.remove("country");
             former.remove("country");
         }
+
         let old = if new == former {
             earlier
         } else {
@@ -195,6 +198,7 @@ impl Current {
         {
             home.clear();
         }
+
         let since = own
             .iter()
             .filter(|field| MAIN_LINES.contains(&name(field)))
@@ -236,6 +240,7 @@ impl Current {
                 }
             }
         }
+
         api.run(command::Set {
             items,
             about: Vec::new(),
@@ -272,6 +277,7 @@ async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
     let Some(before) = Plan::load(api).await? else {
         return Ok(None);
     };
+
     let mut plan = before.clone();
     let own = fields(api, ME).await?;
     let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
@@ -304,6 +310,7 @@ pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
     else {
         return Ok(stored);
     };
+
     let current = Current::read(api).await?;
     if current.lines != plan.new {
         if plan.day > today(api) || plan.stage(api, &current).await? != MoveStage::Waiting {
@@ -311,6 +318,7 @@ pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
         }
         current.replace(api, &plan.new).await?;
     }
+
     plan.progress = Progress::Moved;
     plan.save(api).await?;
     Ok(stored)

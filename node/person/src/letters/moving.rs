@@ -66,6 +66,7 @@ async fn shown(api: &Api, lang: &str) -> Reply<MoveJson> {
     if view.open().next().is_some() {
         return Ok(view);
     }
+
     match plan {
         Some(plan) if plan.progress == Progress::Moved => {
             Plan {
@@ -90,6 +91,7 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
     if api.is_company() {
         return Err(LetterRefusal::MoveOfCompany {}.into());
     }
+
     let _turn = move_plan::lock(&api).await;
     let before = Plan::load(&api).await?;
     let current = Current::read(&api).await?;
@@ -104,9 +106,11 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
             ..view
         });
     }
+
     if let Some(before) = before.filter(|before| before.revised != plan.revised) {
         withdraw(&api, &before, |letter| !may_have_left(letter)).await?;
     }
+
     move_plan::wake(&api);
     plan.agree(&api).await?;
     shown(&api, &request.lang).await
@@ -120,6 +124,7 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
     if !is_pending && request.address.is_empty() && request.on.is_empty() {
         return Err(LetterRefusal::NoMove {}.into());
     }
+
     let new = match before.filter(|plan| plan.progress != Progress::Cancelled) {
         Some(plan) if request.address.is_empty() => {
             if is_pending { &plan.new } else { &former }.clone()
@@ -133,10 +138,12 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
         None
     };
     let day = day.or(planned_day).ok_or(LetterRefusal::MoveNeedsDay {})?;
+
     // Nothing is left to hold back, and the person must not believe otherwise.
     if new == former && day > today(api) {
         return Err(LetterRefusal::MovedAlready {}.into());
     }
+
     let fresh = Plan {
         progress: Progress::Pending,
         day,
@@ -146,9 +153,11 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
         revised: now,
         ticks: BTreeMap::new(),
     };
+
     let Some(before) = before else {
         return Ok(fresh);
     };
+
     let revised = if (before.day, &before.new) == (day, &fresh.new) {
         before.revised
     } else {
@@ -185,6 +194,7 @@ fn checked(typed: &AddressLines, former: &AddressLines) -> Reply<AddressLines> {
         }
         new.extend(crate::non_empty(plain(text).trim()).map(|text| (name.clone(), text)));
     }
+
     // Half an address would send somebody's parcel to a street in another city.
     if MAIN_LINES.iter().all(|line| new.contains_key(*line)) {
         Ok(new)
@@ -216,6 +226,7 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
     for id in &ids {
         plan.ticks.remove(&fingerprint(id.as_bytes()));
     }
+
     match tick {
         Some(_) if plan.ticks.len() >= TICKS_MAX => {
             return Err(bad_parameter("tick", "is one too many"));
@@ -233,6 +244,7 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
         None if plan.progress == Progress::Done => plan.progress = Progress::Moved,
         None => {}
     }
+
     plan.save(&api).await?;
     shown(&api, &lang).await
 }
@@ -246,6 +258,7 @@ async fn cancel_move(api: Api, request: CancelMove) -> Reply<MoveJson> {
     if plan.progress != Progress::Pending || Current::read(&api).await?.lines == plan.new {
         return Err(LetterRefusal::MovedAlready {}.into());
     }
+
     withdraw(&api, &plan, |letter| !may_have_left(letter)).await?;
     let cancelled = Plan {
         progress: Progress::Cancelled,

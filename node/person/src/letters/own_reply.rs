@@ -63,11 +63,13 @@ pub async fn hold_attachment(
     if bytes.len() > ATTACHMENTS_MAX_BYTES {
         return Err(too_large().into());
     }
+
     let stored = files::put(&api, &asked.name, bytes).await?;
     let held = api.kept::<Held>();
     let file = files::find(&api, &stored.fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
+
     // The original of a document must still go when that document is removed.
     if !files::is_named(&api, &file.fingerprint).await? {
         let mut held = held.0.lock().await;
@@ -76,6 +78,7 @@ pub async fn hold_attachment(
         }
         held.push_back(stored);
     }
+
     Ok(AttachmentJson {
         fingerprint: file.fingerprint,
         name: file.name,
@@ -98,6 +101,7 @@ async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<Attachment
         if all.len() == ATTACHMENTS_MAX || size_bytes > ATTACHMENTS_MAX_BYTES as u64 {
             return Err(too_large().into());
         }
+
         all.push(AttachmentJson {
             fingerprint: file.fingerprint,
             name: file.name,
@@ -128,6 +132,7 @@ impl<'p> Origin<'p> {
                 letter: posted.written.letter.as_ref()?,
                 mailing,
             };
+
             let fits = match confirmed {
                 Some(mail) => {
                     let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
@@ -153,6 +158,7 @@ impl<'p> Origin<'p> {
         if !step.guessed || !email.eq_ignore_ascii_case(&self.letter.email) {
             return Ok(());
         }
+
         let company = recipient(
             lookup::one(api, &proceeding.addressee()).await?.who,
             proceeding,
@@ -163,6 +169,7 @@ impl<'p> Origin<'p> {
         } else {
             (&email, &company.email)
         };
+
         if !company.guessed
             && known
                 .as_ref()
@@ -170,6 +177,7 @@ impl<'p> Origin<'p> {
         {
             return Ok(());
         }
+
         let peer = proceeding.who.clone();
         let who = proceeding.addressee();
         Err(LetterRefusal::GuessedRecipient {
@@ -214,6 +222,7 @@ fn subject(answered: &str, reference: &str) -> String {
             "Re: "
         }
     );
+
     if lower.contains(reference) {
         subject
     } else {
@@ -242,6 +251,7 @@ async fn compose(
     let answered = proceeding
         .reply(&draft.reply)
         .filter(|mail| mail.may_answer());
+
     if proceeding.last(StepKind::Withdrawn).is_some() {
         return Err(Refusal::CaseIsOver {
             id,
@@ -251,6 +261,7 @@ async fn compose(
     } else if answered.is_none() && !draft.reply.is_empty() {
         return Err(LetterRefusal::NoReply { id }.into());
     }
+
     let confirmed =
         answered.filter(|mail| mail.sure && Origin::of(&proceeding, Some(mail)).is_some());
     let origin = Origin::of(&proceeding, confirmed)
@@ -272,6 +283,7 @@ async fn compose(
             .mailing
             .is_none_or(|mailing| mailing.from != *mailbox)
     });
+
     let letter = Letter {
         from: vec![origin.letter.name.clone()],
         email,
@@ -289,6 +301,7 @@ async fn compose(
         confirmed.map(|mail| &mail.message_id),
     );
     let thread = thread.filter(|id| !id.is_empty()).cloned().collect();
+
     let mut shown = ReplyPreviewJson {
         letter,
         files,
@@ -428,6 +441,7 @@ async fn begin(
             .await
             .retain(|held| held.fingerprint != named);
     }
+
     store::clear(api, proceeding, ("own_replies", place), "mailing.outcome").await?;
     proceeding.own_replies.truncate(place);
     proceeding.own_replies.push(own);
@@ -468,6 +482,7 @@ mod tests {
             for (place, to) in [0, 2].into_iter().zip(addresses) {
                 request.steps[place].letter.get_or_insert_default().email = to.to_owned();
             }
+
             for from in addresses {
                 let mail = LetterReply {
                     from: from.to_owned(),

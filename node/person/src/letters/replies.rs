@@ -99,6 +99,7 @@ impl OpenRequests {
         };
         let subject = head.subject.to_lowercase();
         let is_ad = head.company.iter().any(|company| company.ads > 0);
+
         // Some mail servers give no sender, or a garbled one.
         let is_report =
             head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
@@ -112,6 +113,7 @@ impl OpenRequests {
                 || subject.contains(&request.reference())
                 || (is_running && !is_ad && is_recipient(request, &head.from, &self.own))
         };
+
         // A real bounce often fails the provider's checks. It proves itself by the Message-ID.
         (is_report || !head.has_failed)
             && !self.own.contains(&head.from)
@@ -140,6 +142,7 @@ impl OpenRequests {
                 ))
             })
         };
+
         let by_reference = |is_named: &dyn Fn(&str) -> bool| {
             self.requests
                 .iter()
@@ -153,6 +156,7 @@ impl OpenRequests {
         if head.has_failed {
             return None;
         }
+
         let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
         let subject = head.subject.to_lowercase();
         let found = in_thread.or_else(|| by_reference(&|word| subject.contains(word)));
@@ -211,6 +215,7 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
         let mut letters = request.steps.iter().filter_map(|step| step.letter.as_ref());
         return letters.any(|letter| is_answered_for(&letter.email));
     }
+
     // An address that was corrected before sending, or that bounced, may be a stranger's.
     let mut mailed = request.mailings.iter().filter(|mailing| {
         matches!(
@@ -331,6 +336,7 @@ pub async fn file(
                 ..LetterStep::default()
             });
         }
+
         request.mailings[place].outcome = MailingOutcome::Bounced;
         reply.undelivered_to.clone_from(&request.mailings[place].to);
         changed.push(("mailings", place));

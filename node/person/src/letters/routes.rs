@@ -63,6 +63,7 @@ async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
     if sender.email.is_empty() {
         sender.email = mailbox_for(api, &company).await?;
     }
+
     // After a move the register can't tell which address a company has, and a letter must not give
     // the new one away.
     let has_address = company
@@ -217,6 +218,7 @@ async fn notice(
         (_, None) => return Ok(None),
         (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
     };
+
     // The remembered number may be that of another contract with this company.
     let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
     let number = if must_be_typed {
@@ -227,6 +229,7 @@ async fn notice(
     if number.is_empty() && new.text.trim().is_empty() && asked.by.is_none() {
         return Err(LetterRefusal::NeedsNumber {}.into());
     }
+
     Ok(Some(ContractNotice {
         number,
         ..cancellations::notice(&asked, api, company, country_of(&sender.country, new.law)).await?
@@ -254,6 +257,7 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
     if !by.needs_no_letter() {
         return Err(bad_parameter("by", "is not button or insurer"));
     }
+
     proceeding.steps = vec![LetterStep {
         on,
         ..LetterStep::default()
@@ -318,12 +322,14 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         ..
     } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
+
     if matches!(
         what,
         StepKind::Request | StepKind::Escalation | StepKind::Bounced
     ) {
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
+
     let lang = Lang::of_locale(&new.lang);
     let today = today(&api);
     let mut on = typed_day(&new.on, lang)?;
@@ -339,6 +345,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         }
         _ => return Err(LetterRefusal::OverAllod { id }.into()),
     };
+
     // A proof of delivery arrives days later, and is merged with the details noted before.
     if what == StepKind::Sent
         && let Some(noted) = proceeding.sent(proceeding.newest())
@@ -347,6 +354,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         received = received.or(noted.received);
         by = by.or(noted.by);
     }
+
     if !filed.is_empty() {
         let reply = reply_to_file(&proceeding, &filed, what)?;
         // The provider's clock and the day that the person noted may both be a little off.
@@ -356,9 +364,11 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
             found.covers.extend(covered(&proceeding, &reply.text));
         }
     }
+
     if what.is_answer() {
         found.covers.extend(covered(&proceeding, &text));
     }
+
     let on = on.or(received).unwrap_or(today);
     let ends = typed_day(&new.ends, lang)?;
     let mut step = LetterStep {
@@ -374,11 +384,13 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         reply: filed,
         ..LetterStep::default()
     };
+
     match standing::allows(&proceeding, &step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
         other => other?,
     }
+
     if what.is_letter() {
         // An older letter has only a name, which may have been a peer's.
         let (sender, company, has_address) = match parties(&api, &proceeding.addressee()).await {
@@ -386,6 +398,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
             found => found?,
         };
         let company = recipient(company.who, &proceeding, proceeding.steps.len());
+
         // A return address that the first letter gave is no news to the company.
         let first = proceeding.steps[0]
             .letter
@@ -398,10 +411,12 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         } else {
             what
         };
+
         // A complaint goes to the authority, whose address is not a guess.
         if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
             confirmed(&company, proceeding.family())?;
         }
+
         step = Composer::new(&proceeding, &sender, &company, today).follow_up(
             what,
             &step.text,
@@ -409,6 +424,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
             has_address,
         );
     }
+
     proceeding.steps.push(step);
     if !new.dry_run && !over_allod {
         store::write(&api, &proceeding, &[("steps", proceeding.steps.len() - 1)]).await?;
@@ -480,10 +496,12 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
     let mut steps = vec![step(StepKind::Request, asked), sent];
     steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
     let law = law::proposed(&sender.country, &sender.postcode, lang);
+
     if let Some(ExplanationJson { at, ground, .. }) = answer {
         let what = [StepKind::Refused, StepKind::Withdrawn]
             .into_iter()
             .find(|what| what.word() == state.as_str());
+
         // The answer was not compared with the questions, so the letter must not call any of them
         // open.
         let found = AnswerContents {
@@ -496,6 +514,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
             ..step(what.unwrap_or(StepKind::Partly), at)
         });
     }
+
     let mut proceeding = Proceeding {
         request,
         who,
@@ -514,6 +533,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
         replies: Vec::new(),
         own_replies: Vec::new(),
     };
+
     proceeding.authority =
         Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
     Ok(proceeding)

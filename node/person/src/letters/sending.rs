@@ -37,6 +37,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     else {
         return Ok(request);
     };
+
     let place = proceeding.newest();
     let has_email = proceeding.steps[place]
         .letter
@@ -45,6 +46,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     if !proceeding.is_unsent() || !has_email || standing::paper_ways(proceeding, place).is_some() {
         return Ok(request);
     }
+
     // The person may have corrected the address since, such as after a bounce. A newer guess
     // changes nothing.
     let company = lookup::one(api, &proceeding.addressee()).await.ok();
@@ -59,6 +61,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
         letter.email = email;
         step.guessed = false;
     }
+
     if allod_mail::is_address(&letter.email) {
         let shown = (
             &proceeding.request,
@@ -99,6 +102,7 @@ async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
         .as_mut()
         .ok_or(LetterRefusal::OverAllod { id })?;
     let id = proceeding.reference();
+
     let outgoing = match outgoing {
         None if proceeding.is_unsent() => return Err(LetterRefusal::NoEmail { id }.into()),
         None => return Err(LetterRefusal::NothingToSend { id }.into()),
@@ -108,6 +112,7 @@ async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
         Some(outgoing) => outgoing,
     };
     let account = mailboxes::sender(api, asked.from.as_deref()).await?;
+
     if let Some(earlier) = proceeding.mishap()
         && proceeding.is_in_doubt()
         && !asked.again
@@ -126,6 +131,7 @@ async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     } else if asked.fingerprint != outgoing.fingerprint {
         return Err(LetterRefusal::Changed { id }.into());
     }
+
     let (message_id, mail) = submit(api, proceeding, &account, &outgoing.to).await?;
     drop(turn);
     let in_sent_folder = keep_copy(&account, &message_id, &mail)
@@ -205,6 +211,7 @@ async fn submit(
             let allod_mail::Error::Rejected(said) = error else {
                 return Err(failure(error));
             };
+
             let who = proceeding.addressee();
             let about = proceeding.family().to_owned();
             Err(LetterRefusal::Rejected {

@@ -49,9 +49,11 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
         let Ok(listing) = api.output(view::History { path, page }).await else {
             return Ok(None);
         };
+
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));
+
         // The postcode and the city may have been typed a little before or after their street.
         let at = match (halfway, versions.as_slice()) {
             (Some(at), _) => at,
@@ -166,6 +168,7 @@ async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) ->
             input,
         });
     }
+
     api.run(command::Set {
         items,
         about: Vec::new(),
@@ -205,6 +208,7 @@ fn read(fields: &[FieldView]) -> Option<Proceeding> {
                     json!({})
                 };
             }
+
             slot = match place {
                 Some(place) => {
                     let items = slot.as_array_mut()?;

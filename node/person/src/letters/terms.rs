@@ -49,6 +49,7 @@ pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
     from.insert(0, sender.name.clone());
     from.retain(|line| !line.is_empty());
     let mut to = vec![company.legal_name.unwrap_or(company.company)];
+
     to.extend(
         company
             .address

@@ -47,6 +47,7 @@ fn every_clock_runs_over_the_end_of_a_month_and_a_holiday() {
             clock.report,
             clock.escalation,
         ];
+
         for (period, start) in periods
             .into_iter()
             .zip(starts)
@@ -284,12 +285,14 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
                 && first.text().contains("MINE")
                 && !composer().authority().is_empty()
         );
+
         // A cancellation of no known kind cites no law, so laws may share it.
         let is_new = seen.insert(first.body[1..first.body.len() - 1].to_vec());
         assert!(
             is_new || right == Cancel,
             "{law:?} {right:?} has another's text"
         );
+
         let later = [
             StepKind::Reminder,
             StepKind::Escalation,
@@ -331,6 +334,7 @@ fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answe
         ..Sender::default()
     };
     let request = sent(Eu, Access, "2027-01-04");
+
     for (has_email, guessed, has_address, from) in [
         (true, false, false, "name email"),
         (true, false, true, "name street email"),
@@ -381,6 +385,7 @@ fn a_cancellation_cites_its_own_rule_and_no_law_where_none_was_checked() {
             };
             let text = first_letter(&request, &[]);
             assert!(text.contains("N-7") && !text.contains('{'), "{text}");
+
             match cite {
                 Some(cite) => assert!(text.contains(&cite), "{text}"),
                 None => assert!(
@@ -415,6 +420,7 @@ fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
                 lang: lang.into(),
                 ..sent(law, RightWord::Rectify, "2027-01-04")
             };
+
             let text = first_letter(
                 &request,
                 &[Correction::Moved {
@@ -453,6 +459,7 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
             .text()
     };
     assert!(reminder(Vec::new()).contains("I have not received one"));
+
     let reply = LetterReply {
         reply: "one".to_owned(),
         kind: ReplyKind::Reply,
@@ -496,6 +503,7 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
         }];
         assert_eq!(is_recipient(&request, from, &own), is_it, "{to} {from}");
     }
+
     request.steps[0]
         .letter
         .get_or_insert_default()
@@ -503,6 +511,7 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
         .clone_from(&request.mailings[0].to);
     request.mailings[0].outcome = MailingOutcome::Bounced;
     assert!(!is_recipient(&request, "shop@small.example", &own));
+
     request.mailings.clear();
     assert!(
         is_recipient(&request, "shop@small.example", &own),
@@ -579,6 +588,7 @@ fn a_bounce_undoes_only_a_fresh_email_that_nothing_else_bears_out() {
         !mailed.is_undone_by(&mailing, day("2027-03-29")),
         "the company could reset its deadline"
     );
+
     let posted = LetterStep {
         by: Some(Medium::Post),
         ..step(StepKind::Sent, "2027-03-02")
@@ -586,6 +596,7 @@ fn a_bounce_undoes_only_a_fresh_email_that_nothing_else_bears_out() {
     for next in [posted, step(StepKind::Partly, "2027-03-02")] {
         assert!(!after(next).is_undone_by(&mailing, day("2027-03-03")));
     }
+
     let standing = standing::on(
         &after(step(StepKind::Bounced, "2027-03-02")),
         day("2027-05-01"),

@@ -122,6 +122,7 @@ impl SenderTotals {
             earlier.merge(mail);
             mail = earlier;
         }
+
         let Self {
             mails,
             purchases,
@@ -232,11 +233,13 @@ pub async fn commit(
                 }
             }
         }
+
         if mails > 0 {
             for (number, bucket) in &buckets.0 {
                 tx.put(&Buckets::key(*number), bucket);
             }
         }
+
         let progress = ledger.of(&address);
         progress.cursors.insert(folder, cursor);
         progress.mails += mails;

@@ -45,6 +45,7 @@ pub async fn import(api: &Api, whole: Vec<u8>, envelope: &Envelope<'_>) -> Reply
         has_closed_part |= content.is_none() && file.is_invoice;
         all.extend(content.map(|content| (content, file.is_enclosed)));
     }
+
     let has_bill = all.iter().any(|(content, _)| content.is_bill());
     let has_values =
         reading.category != Category::Other || reading.subtype == Some(Subtype::PriceNotice);
@@ -65,6 +66,7 @@ pub async fn import(api: &Api, whole: Vec<u8>, envelope: &Envelope<'_>) -> Reply
         }
         () => {}
     }
+
     let (kept, mut left) = keep(api, all, envelope).await?;
     let reasons = [
         (is_unread, MailWhy::Unreadable),

@@ -80,6 +80,7 @@ pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkipp
         if cause == Cause::Interval && mailbox.state == MailboxState::LoginRefused {
             return Ok(Vec::new());
         }
+
         let replaced = async {
             while changes.changed().await.is_ok()
                 && mailboxes::get(api, address).await?.revision == mailbox.revision

@@ -187,6 +187,7 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
         batches: 0,
         left: Vec::new(),
     };
+
     let error = match reading.folders().await {
         Ok(()) | Err(Stop::Moved) => None,
         Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
@@ -197,14 +198,17 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     {
         imap.logout().await;
     }
+
     // The state comes first: whatever fails next, a refused password is not sent again.
     if let Some(error) = &error {
         mailboxes::report(api, mailbox, mailboxes::state_after(error), None).await?;
     }
+
     reading.write_companies().await?;
     if let Some(error) = error {
         return Err(mailboxes::failure(account, Service::Imap, error));
     }
+
     let mails = api.row::<Ledger>().await?.of(&account.address).mails;
     mailboxes::report(api, mailbox, MailboxState::Ok, Some(mails)).await?;
     Ok(reading.left)
@@ -226,6 +230,7 @@ fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
         .filter(|one| is_aside(one.role))
         .map(|one| one.name.clone())
         .collect_vec();
+
     let is_below_aside = |name: &str| {
         aside.iter().any(|top| {
             name.strip_prefix(top.as_str())
@@ -252,6 +257,7 @@ impl Reading<'_> {
                 .await
                 .map_err(Stop::Server)?,
         );
+
         let id = |folder: &Folder| {
             fingerprint(
                 format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes(),
@@ -261,6 +267,7 @@ impl Reading<'_> {
         let ids = folders.iter().map(id).collect::<BTreeSet<_>>();
         let forget_others =
             move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
+
         let mut cursors = std::mem::take(
             &mut self
                 .api
@@ -269,6 +276,7 @@ impl Reading<'_> {
                 .of(&account.address)
                 .cursors,
         );
+
         for folder in folders {
             let name = plain(&folder.shown()).chars().take(100).collect();
             let id = id(&folder);
@@ -282,6 +290,7 @@ impl Reading<'_> {
                 cursor,
                 batch: Batch::default(),
             };
+
             let why = match self.folder(&folder.name, &mut place).await {
                 Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
                 Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
@@ -312,6 +321,7 @@ impl Reading<'_> {
                 ..Cursor::default()
             };
         }
+
         // A letter that goes out after this look gets its reply under a later number.
         let is_of_use = !place.is_junk
             || newest == Some(place.cursor.last)
@@ -326,6 +336,7 @@ impl Reading<'_> {
                 .await
                 .map_err(Stop::Server)?;
         }
+
         place.newest_from = uids
             .get(uids.len().saturating_sub(NEWEST_READ))
             .copied()
@@ -337,10 +348,12 @@ impl Reading<'_> {
             .rev()
             .collect_vec();
         let mut stored = before;
+
         while let Some(some) = rest.pop() {
             if some[0] > place.cursor.last && place.cursor.again.len() >= AGAIN_MAX {
                 return Err(Stop::Server(Error::Unreachable));
             }
+
             let heads = self.line.imap().await?.heads(some).await;
             match (self.line.fetched(heads), some) {
                 (Ok(mails), _) => {
@@ -354,17 +367,20 @@ impl Reading<'_> {
                     continue;
                 }
             }
+
             let mails = self.commit(place).await?;
             stored = place.cursor.clone();
             if uids.len() > BATCH_MAX {
                 mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails))
                     .await?;
             }
+
             self.batches += 1;
             if self.batches.is_multiple_of(BATCHES_PER_WRITE) {
                 self.write_companies().await?;
             }
         }
+
         place.cursor.last = place.cursor.last.max(newest.unwrap_or_default());
         if place.cursor != stored {
             self.commit(place).await?;
@@ -393,6 +409,7 @@ impl Reading<'_> {
                     .collect(),
             )
             .await?;
+
         let digests = heads
             .iter()
             .flatten()
@@ -406,6 +423,7 @@ impl Reading<'_> {
             .zip(heads)
             .map(|one| (one.0.uid, one))
             .collect();
+
         for (done, uid) in uids.iter().enumerate() {
             let outcome = match mails.remove(uid) {
                 Some((mail, Some(head))) => self.mail(mail, head, &awaited, &known, place).await,
@@ -468,15 +486,18 @@ impl Reading<'_> {
             let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
             filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
         }
+
         match filed {
             FilingOutcome::New => place.batch.replies += 1,
             FilingOutcome::TooMany => place.skip(day, MailWhy::RequestFull),
             FilingOutcome::Known | FilingOutcome::NoReply => {}
         }
+
         // Junk gets no digest, so that a mail counts once the person takes it out of there.
         if place.is_junk {
             return Ok(());
         }
+
         if let Some(company) = &mut head.company {
             // The author writes the date, and could stay the newest for ever.
             if company.last.is_empty() || company.last > at {
@@ -489,6 +510,7 @@ impl Reading<'_> {
                 String::new()
             };
         }
+
         let is_new_and_small = mail.uid >= place.newest_from && mail.size <= WORDS_MAX_BYTES;
         let is_proven = head.company.as_ref().is_some_and(|company| company.proven);
         let has_words_to_read = head.is_about_money || is_proven && is_new_and_small;
@@ -520,6 +542,7 @@ impl Reading<'_> {
             left.into_iter()
                 .for_each(|why| place.skip(&format!("{day}, {}: {subject}", company.sender), why));
         }
+
         place.batch.mails.push((head.digest, head.company));
         Ok(())
     }
@@ -545,6 +568,7 @@ impl Reading<'_> {
                     .and_modify(|known| known.merge(sender.clone()))
                     .or_insert(sender);
             }
+
             let request = ImportSenders {
                 name: address.clone(),
                 senders: senders.into_values().collect(),
@@ -558,6 +582,7 @@ impl Reading<'_> {
             let address = address.clone();
             let import = import.clone();
             let has_waiting = next.is_some();
+
             api.change_row(move |ledger: &mut Ledger| {
                 ledger.of(&address).new.companies += imported.new;
                 ledger.import = import;
@@ -588,6 +613,7 @@ mod tests {
                 .map(|folder| folder.name)
                 .collect::<Vec<_>>()
         };
+
         let usual = [
             ("INBOX", Role::Inbox),
             ("Bin", Role::Trash),

@@ -18,6 +18,7 @@ async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> 
     for address in &addresses {
         outcomes.push(polling::read(&api, address, Cause::Person).await);
     }
+
     let left: Vec<_> = outcomes.into_iter().try_collect()?;
     let told = addresses.clone();
     let forget = move |ledger: &mut Ledger| {
@@ -27,6 +28,7 @@ async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> 
         }
     };
     let mut ledger = api.change_row(forget).await?;
+
     let synced = addresses.into_iter().zip(left).map(|(mailbox, left)| {
         let progress = ledger.of(&mailbox);
         MailSyncedJson {

@@ -17,6 +17,7 @@ pub async fn discover(address: &str) -> Option<Provider> {
     if let Some(listed) = provider::listed(address) {
         return Some(listed);
     }
+
     for url in provider::autoconfig_urls(address.split_once('@')?.1) {
         let file = web::get(&url, AUTOCONFIG_MAX_BYTES, WITHIN, Reach::PublicOnly).await;
         if let Some(found) = file

@@ -92,6 +92,7 @@ impl GivenSettings {
         if imap.as_ref().is_some_and(provider::needs_oauth) {
             return Err(NodeRefusal::MailNeedsOauth { mailbox: address }.into());
         }
+
         let smtp = setting("smtp", smtp, |url| Server::parse(&url, Service::Smtp))?;
         let user = setting("user", user, |user| {
             allod_mail::is_user(&user).then_some(user)
@@ -144,6 +145,7 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
             None => return Err(NodeRefusal::MailServersUnknown { mailbox }.into()),
         },
     };
+
     Ok(MailServersJson {
         mailbox,
         imap: found.imap.url(Service::Imap),
@@ -164,6 +166,7 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
         ca,
         every_s,
     } = request;
+
     let GivenSettings {
         address,
         imap,
@@ -184,6 +187,7 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
             .contains(&s)
             .then(|| Duration::from_secs(s))
     })?;
+
     // A locked home is refused here, before the password leaves.
     let (account, every) = match (imap, super::find(&api, &address).await?) {
         (Some(imap), _) => {
@@ -225,6 +229,7 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
         }
         (None, None) => return Err(bad("imap")),
     };
+
     try_logins(&account)
         .await
         .map_err(|(service, error)| failure(&account, service, error))?;
@@ -265,6 +270,7 @@ fn save(row: &mut Mailboxes, account: Account, every: Duration) {
         mails: 0,
         revision: row.revision,
     };
+
     if let Some(old) = row
         .all
         .iter_mut()

@@ -50,6 +50,7 @@ fn run(words: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
             Stdio::null()
         })
         .output()?;
+
     if cfg!(windows) && words == ["stop"] {
         // The installer goes on to replace the program, which can't be opened for writing while a
         // process runs it.
@@ -61,6 +62,7 @@ fn run(words: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
                 .is_ok()
         });
     }
+
     let code = output
         .status
         .code()

@@ -52,6 +52,7 @@ fn address(text: &str) -> Option<SocketAddr> {
                 .to_ne_bytes(),
         );
     }
+
     let ip = match <[u8; 4]>::try_from(bytes) {
         Ok(four) => IpAddr::from(four),
         Err(bytes) => IpAddr::from(<[u8; 16]>::try_from(bytes).ok()?).to_canonical(),

@@ -71,6 +71,7 @@ fn process_of(from: SocketAddr, to: SocketAddr) -> Option<u32> {
             row.dwOwningPid,
         )
     });
+
     let six = six.iter().map(|row| {
         let local = row.ucLocalAddr.into();
         let remote = row.ucRemoteAddr.into();
@@ -99,6 +100,7 @@ unsafe fn rows<Row: Copy>(family: u16) -> Vec<Row> {
         size_bytes = size_of_val(&buffer[..]) as u32;
         let at = buffer.as_mut_ptr();
         let class = TCP_TABLE_OWNER_PID_ALL;
+
         // SAFETY: the buffer has this size. After a success it holds a count and so many rows, all
         // aligned as `u32`.
         unsafe {

@@ -98,6 +98,7 @@ impl Autostart {
         if self.manager.supervises() {
             return system::start(self);
         }
+
         let words = self.command(passphrase_file)?;
         let mut command = crate::process::detached(&words[0]);
         command

@@ -99,6 +99,7 @@ impl Popup {
             "type='signal',sender='{SERVICE}',interface='{SERVICE}'"
         ))
         .ok()?;
+
         // The title is plain text, and the line is markup.
         let line = super::escaped(line);
         let actions: Vec<&str> = action
@@ -115,6 +116,7 @@ impl Popup {
             PropMap::new(),
             -1_i32,
         );
+
         let (id,) = bus
             .with_proxy(SERVICE, "/org/freedesktop/Notifications", ANSWER_WITHIN)
             .method_call(SERVICE, "Notify", arguments)

@@ -77,6 +77,7 @@ impl Popup {
                 let _ = clicked.send(true);
                 Ok(())
             });
+
         let toast = toast.on_dismissed(move |why| {
             // One that only timed out can still be clicked in the notification centre.
             if why != Some(ToastDismissalReason::TimedOut) {

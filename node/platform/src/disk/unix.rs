@@ -49,6 +49,7 @@ pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<(
         fst_length,
         fst_bytesalloc: 0,
     };
+
     // SAFETY: the descriptor is open, and `wanted` outlives the call.
     if unsafe {
         libc::fcntl(

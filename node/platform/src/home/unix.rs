@@ -170,17 +170,20 @@ mod tests {
                 process: Some(std::process::id())
             }
         );
+
         fs::write(dir.join(LOCK_FILE), "no number").unwrap();
         assert_eq!(
             Home::open(&dir).unwrap_err(),
             HomeError::InUse { process: None }
         );
+
         // Somebody removes the lock file because it looks stale.
         fs::remove_file(dir.join(LOCK_FILE)).unwrap();
         assert_eq!(
             Home::open(&dir).unwrap_err(),
             HomeError::InUse { process: None }
         );
+
         drop(first);
         // Another test's child process may hold the lock between fork and exec.
         std::iter::repeat_with(|| Home::open(&dir))
@@ -200,10 +203,12 @@ mod tests {
         let away = outside.path().join("away");
         let home = create(&dir).unwrap();
         assert!(home.place().is_kept());
+
         fs::rename(&dir, &away).unwrap();
         assert!(!home.place().is_kept());
         fs::create_dir(&dir).unwrap();
         assert!(!home.place().is_kept());
+
         fs::remove_dir(&dir).unwrap();
         fs::rename(&away, &dir).unwrap();
         assert!(home.place().is_kept());
@@ -236,6 +241,7 @@ mod tests {
         std::os::unix::fs::symlink(one, &dir).unwrap();
         let place = crate::home::Pinned::of(&dir).unwrap();
         assert!(place.is_kept());
+
         fs::remove_file(&dir).unwrap();
         std::os::unix::fs::symlink(other, &dir).unwrap();
         assert!(!place.is_kept());
@@ -252,9 +258,11 @@ mod tests {
                 .unwrap()
                 .success()
         );
+
         for path in [pipe.as_path(), Path::new("/dev/zero"), outside.path()] {
             assert!(open_file(path).is_err(), "{}", path.display());
         }
+
         fs::write(outside.path().join("vault"), "").unwrap();
         open_file(&outside.path().join("vault")).unwrap();
     }

@@ -194,6 +194,7 @@ mod tests {
             access: "Everyone".to_owned(),
         };
         assert_eq!(Home::open(&dir).unwrap_err(), refusal);
+
         file::make_directory_private(&dir).unwrap();
         let _home = Home::open(&dir).unwrap();
         assert!(fs::remove_file(dir.join(LOCK_FILE)).is_err());

@@ -75,6 +75,7 @@ mod tests {
             rlim_cur: 1,
             rlim_max: 1,
         };
+
         // SAFETY: the first reads a flag of this process, the second writes to `limit`, which
         // outlives the call.
         let (dumpable, known) = unsafe {
@@ -87,6 +88,7 @@ mod tests {
             (dumpable, known, limit.rlim_cur, limit.rlim_max),
             (0, 0, 0, 0)
         );
+
         // SAFETY: it takes a number and cannot fail; the answer is the mask that was set.
         assert_eq!(
             unsafe { libc::umask(0o077) },
@@ -106,6 +108,7 @@ mod tests {
             );
             return;
         }
+
         // Free 51 MB that lie below one allocation which stays.
         let pieces: Vec<Box<[u8; 512]>> = (0..100_000).map(|_| Box::new([1; 512])).collect();
         let last = Box::new([1_u8; 512]);

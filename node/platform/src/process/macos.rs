@@ -47,6 +47,7 @@ pub fn usage_of(process: u32) -> Option<(Duration, u64)> {
         check(mach_timebase_info(&raw mut ratio)).ok()?;
         usage.assume_init()
     };
+
     // The times are in ticks, which are nanoseconds only on Intel's processors.
     let ticks = usage.ri_user_time.saturating_add(usage.ri_system_time);
     let nanoseconds = ticks

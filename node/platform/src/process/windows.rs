@@ -58,6 +58,7 @@ pub fn keep_out_others() -> io::Result<()> {
         SetErrorMode(SEM_NOGPFAULTERRORBOX | SEM_FAILCRITICALERRORS);
         WerSetFlags(WER_FAULT_REPORTING_FLAG_NOHEAP);
     }
+
     // The user may still see, await and end the process. The entry for `OW` removes their right to
     // change this list.
     let me = win32::own_sid();

@@ -67,6 +67,7 @@ fn work(job: &Job) -> io::Result<()> {
         order: Vec::new(),
         size_bytes: None,
     };
+
     loop {
         parent.order = parent.receive()?;
         (parent.size_bytes, IgnoredAny) = serde_json::from_slice(&parent.order)?;
@@ -159,6 +160,7 @@ impl Read for Remote<'_> {
         {
             return Ok(0);
         }
+
         let end = self.block_at + self.block.len() as u64;
         if !(self.block_at..end).contains(&self.position) {
             let longer = (2 * self.block_bytes).min(BLOCK_MAX_BYTES);
@@ -176,6 +178,7 @@ impl Read for Remote<'_> {
             self.block = self.parent.receive()?;
             self.block_at = self.position;
         }
+
         let read = (&self.block[(self.position - self.block_at) as usize..]).read(buffer)?;
         self.position += read as u64;
         Ok(read)

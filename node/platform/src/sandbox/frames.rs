@@ -126,6 +126,7 @@ impl<F: Read + Seek> Stream<F> {
                     {
                         return Err(Stopped::Output);
                     }
+
                     let mut bytes = Vec::new();
                     bytes
                         .try_reserve_exact(length)
@@ -196,6 +197,7 @@ impl<F: Read + Seek> Stream<F> {
         if self.position.take() != Some(offset) {
             self.file.seek(SeekFrom::Start(offset))?;
         }
+
         let mut block = Vec::with_capacity(length as usize);
         let read = (&mut self.file).take(length).read_to_end(&mut block)? as u64;
         self.position = offset.checked_add(read);

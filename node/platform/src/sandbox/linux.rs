@@ -58,6 +58,7 @@ pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child
     } else {
         this_program()?
     };
+
     // qemu finds the libraries of the other processor by this variable.
     let libraries =
         std::env::vars_os().filter(|(name, _)| name == "QEMU_LD_PREFIX" && emulator().is_some());
@@ -75,6 +76,7 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
         tv_sec: 0,
         tv_nsec: 0,
     };
+
     // SAFETY: each call writes to the variable that it is given, which outlives it.
     let is_known = unsafe {
         libc::clock_getcpuclockid(process, &raw mut clock) == 0
@@ -105,6 +107,7 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
     let _ = fs::write("/proc/self/oom_score_adj", "1000");
     lower_limit(libc::RLIMIT_AS, memory_bytes)?;
     unix::limit()?;
+
     // qemu refuses every filter, since its own calls would be filtered. `doctor` says what is
     // missing then.
     let is_emulated = emulator().is_some();
@@ -114,6 +117,7 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
         filter: filter.as_mut_ptr(),
     };
     let none: libc::c_ulong = 0;
+
     // The filter is set by `prctl`, since systemd's `@system-service` does not always allow the
     // call `seccomp`.
     for (option, first, second) in [
@@ -154,6 +158,7 @@ fn filter() -> Vec<libc::sock_filter> {
         k,
     };
     let load = |offset| step(libc::BPF_LD | libc::BPF_W | libc::BPF_ABS, offset, 0, 0);
+
     let skip = |value, if_equal, if_not| {
         step(
             libc::BPF_JMP | libc::BPF_JEQ | libc::BPF_K,
@@ -163,6 +168,7 @@ fn filter() -> Vec<libc::sock_filter> {
         )
     };
     let answer = |action| step(libc::BPF_RET | libc::BPF_K, action, 0, 0);
+
     let mut filter = vec![
         load(ARCHITECTURE_AT),
         skip(ARCHITECTURE, 1, 0),

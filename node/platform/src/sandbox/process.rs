@@ -117,6 +117,7 @@ impl Process {
         let slot = job.slots.take(job.limits.children);
         let (tell, started) = mpsc::channel();
         let (starter, dropped) = mpsc::channel();
+
         // The child dies with the thread that starts it, and a pool's threads come and go.
         thread::Builder::new()
             .name("sandbox".to_owned())
@@ -140,6 +141,7 @@ impl Process {
         let verdict = None;
         let _starter = starter;
         let _slot = slot;
+
         Ok(Self {
             child,
             socket,
@@ -198,6 +200,7 @@ impl Process {
         if let Some(errors) = self.child.stderr.take() {
             let _ = errors.take(1_024).read_to_end(&mut last_words);
         }
+
         let is_memory = String::from_utf8_lossy(&last_words).contains(OUT_OF_MEMORY);
         *self.verdict.get_or_insert(if is_memory {
             Stopped::Memory
@@ -260,6 +263,7 @@ impl Lease {
             idle: Arc::clone(idle),
         };
         lease.allow_for(size_bytes);
+
         if is_new {
             // The child has seen no file yet, so its answer can be trusted.
             let memory = memory_bytes.to_le_bytes();

@@ -110,6 +110,7 @@ fn a_child_reaches_no_file_socket_program_or_variable() {
     serving();
     let found = gaps();
     let sandbox = Sandbox::of(&OBEDIENT);
+
     // Wine enforces neither the limits of a job nor an integrity level.
     let expected: &[Gap] = match crate::SYSTEM {
         "linux" => &[],
@@ -135,6 +136,7 @@ fn a_child_reaches_no_file_socket_program_or_variable() {
         "a gap is seen where there is one"
     );
     assert_eq!(answer(&sandbox, "variables").unwrap(), "false");
+
     if cfg!(target_os = "linux") {
         assert_eq!(answer(&sandbox, "escape").unwrap(), "[false,false]");
     }

@@ -24,6 +24,7 @@ pub fn spawn(command: &mut Command) -> io::Result<(Child, Socket)> {
     let (ours, theirs) = UnixStream::pair()?;
     ours.set_read_timeout(Some(TICK))?;
     ours.set_write_timeout(Some(TICK))?;
+
     // The child gets its own process group, so that Ctrl-C in the node's terminal does not look
     // like a crash.
     command.arg0("allod").current_dir("/").process_group(0);

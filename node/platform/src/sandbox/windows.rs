@@ -134,6 +134,7 @@ impl Read for Socket {
         let length = buffer.len().min(BUFFER_BYTES as usize) as u32;
         let pipe = self.pipe.as_raw_handle();
         let operation = &raw mut operation;
+
         // SAFETY: the buffer has this length, and `outcome` waits for the read to end.
         let read =
             begun(unsafe { ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation) });
@@ -156,6 +157,7 @@ impl Write for Socket {
         let (operation, copy) = &mut **self
             .writing
             .insert(Box::new((operation, bytes[..length].to_vec())));
+
         // SAFETY: both stay in their box until `flush` or `drop` has waited for the write to end.
         let written =
             begun(unsafe { WriteFile(pipe, copy.as_ptr(), length as u32, null_mut(), operation) });
@@ -194,6 +196,7 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
     let wide = win32::wide(&name);
     let attributes = private.attributes();
     let mode = PIPE_ACCESS_DUPLEX | FILE_FLAG_OVERLAPPED | FILE_FLAG_FIRST_PIPE_INSTANCE;
+
     // SAFETY: the name has a final zero, and it and the descriptor outlive the call. Both new
     // handles are ours.
     let (pipe, event) = unsafe {
@@ -216,6 +219,7 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
         .into_iter()
         .filter_map(|name| Some((name, std::env::var_os(name)?)));
     let mut command = this_program()?;
+
     // Without a console, Ctrl-C in the node's terminal does not look like a crash.
     command
         .args(arguments)
@@ -227,6 +231,7 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()?;
+
     // SAFETY: both handles are open.
     check(unsafe { AssignProcessToJobObject(job.as_raw_handle(), child.as_raw_handle()) })
         .inspect_err(|_| drop(child.kill()))?;
@@ -256,6 +261,7 @@ fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
         | JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION;
     let class = JobObjectExtendedLimitInformation;
     let size = size_of_val(&limits) as u32;
+
     // SAFETY: the new handle is ours. The limits have this size, and outlive the call.
     unsafe {
         let job = win32::owned(CreateJobObjectW(null(), null()))?;
@@ -273,6 +279,7 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
     let process: HANDLE = child.as_raw_handle();
     let mut times = [FILETIME::default(); 4];
     let [began, ended, kernel, user] = &mut times;
+
     // SAFETY: the handle is open, and the four times outlive the call.
     check(unsafe { GetProcessTimes(process, began, ended, kernel, user) }).ok()?;
     let units =
@@ -307,6 +314,7 @@ pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
     let label = TOKEN_MANDATORY_LABEL { Label: level };
     let token = win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?;
     let size = size_of_val(&label) as u32;
+
     // SAFETY: the label has this size, and it and its SID outlive the call. A crash then shows no
     // dialog.
     unsafe {

@@ -35,6 +35,7 @@ fn for_powershell(text: &str) -> String {
     if is_plain(text, "_./\\:+=-") {
         return text.to_owned();
     }
+
     let text = text.trim_end_matches('\\').replace('"', "?");
     if !text.contains(['$', '`', '“', '”', '„', '%']) {
         format!("\"{text}\"")

@@ -90,6 +90,7 @@ pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T
     // disposition is restored.
     let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
     let answer = ask();
+
     // SAFETY: as above; raising a signal touches no memory.
     unsafe {
         libc::signal(libc::SIGINT, former);

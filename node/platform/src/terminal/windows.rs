@@ -24,6 +24,7 @@ pub fn write(text: &str) -> io::Result<()> {
     let units = Vec::from_iter(text.encode_utf16());
     let handle = console.as_raw_handle();
     let mut written = 0;
+
     // SAFETY: the handle is open, the text has this length, and both it and `written` outlive the
     // call.
     crate::win32::check(unsafe {

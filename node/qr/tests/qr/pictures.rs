@@ -273,6 +273,7 @@ fn codes_with_random_damage_give_the_right_text_or_none() {
                 picture.get_pixel_mut(x + dx, y + dy).0[0] ^= 255;
             }
         }
+
         match read(&png(&picture)) {
             Ok(found) => {
                 assert_eq!(*found, text, "after {round} modules");

@@ -68,6 +68,7 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
     let mut screen = GrayImage::from_pixel(90 * font.width, height, Luma([own_paper]));
     let mut paper = own_paper;
     let mut ink = own_ink;
+
     for (row, line) in (0..).zip(lines) {
         let mut characters = line.chars();
         let mut column = 0;
@@ -81,6 +82,7 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
                 };
                 continue;
             }
+
             for (x, y) in (0..font.width).flat_map(|x| (0..font.height).map(move |y| (x, y))) {
                 let upper = y < font.height / 2;
                 let inked = match character {
@@ -97,6 +99,7 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
             column += 1;
         }
     }
+
     let mut file = Cursor::new(Vec::new());
     screen.write_to(&mut file, ImageFormat::Png).unwrap();
     file.into_inner()

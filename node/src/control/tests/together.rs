@@ -82,6 +82,7 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
         ),
         (&json!("comparing"), 6)
     );
+
     let id = invited["id"].as_str().unwrap();
     let shown = inviter
         .done("GET", &format!("/v1/pairings/{id}?seen=open"), Value::Null)
@@ -90,6 +91,7 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
         (&shown["words"], &shown["emoji"]),
         (&scanned["words"], &scanned["emoji"])
     );
+
     let scanner_id = scanned["id"].as_str().unwrap();
     inviter
         .done(
@@ -105,12 +107,14 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
             json!({ "same": true }),
         )
         .await;
+
     for (node, id) in [(inviter, id), (scanner, scanner_id)] {
         node.until(&format!("/v1/pairings/{id}?seen=waiting"), |view| {
             view["stage"] == "paired"
         })
         .await;
     }
+
     let peers = inviter.done("GET", "/v1/peers", Value::Null).await;
     let present = peers["items"][0]["peer"].as_str().unwrap().to_owned();
     if present != names.1 {
@@ -180,6 +184,7 @@ async fn what_is_lent_is_read_until_it_is_taken_back_and_all_of_it_survives_rest
                 .iter()
                 .any(|entry| entry["kind"] == "Revoked")
         );
+
         let doctor = node.done("GET", "/v1/doctor", Value::Null).await;
         let wrong: Vec<_> = doctor["checks"]
             .as_array()
@@ -202,6 +207,7 @@ async fn a_locked_node_forgets_nothing_and_its_peer_finds_it_again() {
     shop.until("/v1/peers/alice", |peer| peer["online"] == false)
         .await;
     assert_eq!(alice.tried("GET", "/v1/peers", Value::Null).await.0, 423);
+
     alice.done("POST", "/v1/unlock", json!({})).await;
     shop.until("/v1/peers/alice", |peer| peer["online"] == true)
         .await;
@@ -220,6 +226,7 @@ async fn a_removed_record_is_gone_from_the_node_and_the_vault_still_opens() {
         .done("POST", "/v1/remove", json!({ "path": "note/7" }))
         .await;
     assert_eq!(removed["removed"], 1);
+
     let alice = alice.restarted().await;
     assert_eq!(
         alice
@@ -234,6 +241,7 @@ async fn a_removed_record_is_gone_from_the_node_and_the_vault_still_opens() {
             .await["items"][0]["value"],
         "a secret"
     );
+
     let listed = alice
         .done("GET", "/v1/records?prefix=note&limit=5", Value::Null)
         .await;
@@ -272,6 +280,7 @@ async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_n
         (&ask["selectors"], &ask["until"], &ask["mode"]),
         (&selectors, &json!(asked), &json!("once"))
     );
+
     let answer = format!("/v1/asks/{}/answer", ask["ask"].as_str().unwrap());
     let granted = alice
         .done(
@@ -281,6 +290,7 @@ async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_n
         )
         .await;
     assert_eq!(granted["until"], json!(answered));
+
     let held = shop
         .until("/v1/grants?direction=held", |grants| {
             grants["items"][0].is_object()
@@ -314,6 +324,7 @@ async fn whoever_lends_is_told_of_the_last_use_and_until_when_what_was_taken_bac
         shop.until(&lent, |answer| answer["items"][0]["value"] == "Paris")
             .await;
     }
+
     alice
         .until(&grants[0], |grant| grant["last_use"].is_string())
         .await;
@@ -321,6 +332,7 @@ async fn whoever_lends_is_told_of_the_last_use_and_until_when_what_was_taken_bac
         .done("POST", &format!("{}/revoke", grants[1]), Value::Null)
         .await;
     assert!(revoked["lease_until"].is_string(), "{revoked}");
+
     let (status, refused) = alice
         .tried("GET", "/v1/grants?peer=nobody", Value::Null)
         .await;

@@ -142,6 +142,7 @@ impl Generation {
             start = start.min(from);
             end = end.max(to);
         }
+
         self.size_bytes += start.len() + end.len() + ENTRY_BYTES;
         self.ranges.insert(start, end);
     }
@@ -162,12 +163,14 @@ mod tests {
                 1..2_000 => cache.write(&key, Some(&[0; 200])),
                 _ => cache.learn(&key, &successor(&key), &[(key.to_vec(), vec![0; 200])]),
             }
+
             let entries = [&cache.young, &cache.old]
                 .into_iter()
                 .flat_map(|one| one.rows.iter().chain(&one.ranges));
             let held: usize = entries
                 .map(|(key, value)| key.len() + value.len() + ENTRY_BYTES)
                 .sum();
+
             // The last row may go beyond it.
             assert!(
                 held <= MAX_BYTES + 1_000,

@@ -83,9 +83,11 @@ impl Connection {
                 Ok(Some(_)) | Err(_) => {}
             }
         };
+
         if connection.parameter("server_encoding") != Some("UTF8") {
             return Err(Fault::Encoding);
         }
+
         let (is_open, open) = watch::channel(());
         let warnings = Warnings::default();
         let warned = warnings.clone();
@@ -101,6 +103,7 @@ impl Connection {
                 }
             }
         });
+
         Ok(Self {
             client,
             warnings,

@@ -211,6 +211,7 @@ impl Database {
         let row = shard.to_string();
         let vault = self.secret.seal("vault", &row, vault);
         let settings = self.secret.seal("settings", &row, settings);
+
         // A number may have been in use before the database went back. Shard 0 may be moved in from
         // an old copy.
         let position = if shard == 0 {
@@ -337,6 +338,7 @@ impl Database {
             names.push(blinded);
             versions.push(version);
         }
+
         let written = self
             .session()
             .query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
@@ -380,6 +382,7 @@ impl Database {
             if page.is_empty() {
                 break;
             }
+
             for row in page {
                 let (name, value) = seal_company_row(new, &row.name, row.version, &row.value);
                 former_names.push(self.secret.blind(&row.name));
@@ -460,10 +463,12 @@ impl Database {
             let writer = row.try_get(2)?;
             let position = row.try_get(3)?;
             let company_version = row.try_get(5)?;
+
             // No shard gets this far. Noted as a mark, such a number would stop its home for good.
             if !(0..i64::MAX / 2).contains(&position) {
                 return Err(DatabaseError::Damaged("position"));
             }
+
             Ok(ShardRow {
                 shard,
                 state,
@@ -496,6 +501,7 @@ impl Database {
         if !self.one(schema::PARTS, &[])?.try_get::<_, bool>(1)? {
             return Err(DatabaseError::NoStore);
         }
+
         let versions = self.session().query(schema::VERSIONS, &[])?;
         let found = versions.first().ok_or(DatabaseError::NoStore)?.try_get(0)?;
         if found != schema::VERSION {
@@ -504,6 +510,7 @@ impl Database {
                 wanted: schema::VERSION,
             });
         }
+
         let proof = self.one(schema::PROOF, &[])?;
         self.secret
             .open("proof", "", proof.try_get(0)?)

@@ -102,6 +102,7 @@ impl From<tokio_postgres::Error> for Fault {
                     .collect(),
             );
         }
+
         let io = error
             .source()
             .and_then(|source| source.downcast_ref::<io::Error>());
@@ -113,6 +114,7 @@ impl From<tokio_postgres::Error> for Fault {
             Some(_) => return Self::Unencrypted,
             None => {}
         }
+
         // The client tells its kinds of error apart only by their text.
         match (io.map(io::Error::kind), error.to_string().as_str()) {
             (Some(io::ErrorKind::TimedOut), _) => Self::Silent,

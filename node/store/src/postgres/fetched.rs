@@ -108,6 +108,7 @@ impl Fetch {
         let values: Option<Vec<Option<&[u8]>>> = answer.try_get(1)?;
         let mut found =
             Vec::from_iter(keys.into_iter().flatten().zip(values.into_iter().flatten()));
+
         // SQL promises no order within an aggregate.
         found.sort_unstable_by_key(|(key, _)| *key);
         let bounds_bytes: usize = ranges.starts.iter().chain(&ranges.ends).map(Vec::len).sum();
@@ -115,6 +116,7 @@ impl Fetch {
             bytes: Vec::with_capacity(bounds_bytes + answer.raw_size_bytes()),
             ..Self::default()
         };
+
         // The starts lie side by side, since each read searches them.
         let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
         let mut found = found.into_iter().peekable();
@@ -132,6 +134,7 @@ impl Fetch {
                     first_unknown = first_unknown.or(Some(key));
                 }
             }
+
             let end = fetch.keep(first_unknown.unwrap_or(end));
             fetch.spans.push(Span {
                 start,
@@ -221,6 +224,7 @@ impl Fetched {
             let Some((fetch, span)) = self.span_of(prefix) else {
                 return true;
             };
+
             last = fetch.at(&span.start)..fetch.at(&span.end);
             last.end.starts_with(prefix)
                 && self

@@ -22,6 +22,7 @@ pub fn marks_of(home: &Path) -> io::Result<Vec<i64>> {
     if let Some(file) = home::if_found(home::open_file(&home.join(MARKS_FILE)))? {
         io::Read::read_to_end(&mut io::Read::take(file, WRITER_AT as u64), &mut bytes)?;
     }
+
     bytes.resize(WRITER_AT, 0);
     Ok(bytes
         .as_chunks()

@@ -71,15 +71,18 @@ impl PostgresStore {
         if let Some(rows) = self.fetched.borrow().read(start, end, limit) {
             return Ok(rows);
         }
+
         let mut cache = self.cache.borrow_mut();
         if let Some(rows) = cache.read(start, end, limit) {
             return Ok(rows);
         }
+
         let Found {
             rows,
             before,
             after,
         } = self.shard.read(start, end, limit)?;
+
         // More rows may follow a full page, unless it reaches the end of the range.
         let cut = rows
             .get(limit - 1)
@@ -174,9 +177,11 @@ impl View for PostgresStore {
                 .collect(),
             |_| false,
         );
+
         if ranges.starts.is_empty() {
             return Ok(());
         }
+
         let fetch = self.shard.read_ranges(&ranges)?;
         if prefixes.len() > CACHED_PREFIXES_MAX {
             for table in ranges.starts.iter().filter_map(|start| start.first()) {

@@ -20,6 +20,7 @@ impl Secret {
             .iter()
             .rposition(|byte| !b"\r\n".contains(byte))
             .map_or(0, |last| last + 1);
+
         // A file of exactly 32 random bytes may end with such a byte by chance.
         let length = if content.len() == SECRET_MIN_BYTES {
             SECRET_MIN_BYTES

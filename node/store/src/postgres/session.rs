@@ -103,6 +103,7 @@ impl Session {
                     .map_err(|_| Fault::Lost)?,
             ),
         };
+
         let outcome = runtime.block_on(async {
             let (mut open, is_new) = match self.open.take() {
                 Some(open) => (open, false),
@@ -114,6 +115,7 @@ impl Session {
                     true,
                 ),
             };
+
             let answered = async {
                 if is_new {
                     open.connection.client.batch_execute(SETTINGS).await?;
@@ -129,6 +131,7 @@ impl Session {
             self.answer_within = ANSWER_WITHIN;
             Ok(answer)
         });
+
         if outcome.is_err() {
             // The socket is closed when the runtime drops the connection's task.
             runtime.block_on(tokio::task::yield_now());

@@ -151,6 +151,7 @@ impl Shard {
             last_look: None,
             adopted: None,
         };
+
         let shard = Arc::new(Self {
             writer: Mutex::new(Writer::new(&database.target)),
             looking: Mutex::new(Session::new(&database.target)),
@@ -161,6 +162,7 @@ impl Shard {
             number,
             pace,
         });
+
         every(
             "heartbeat",
             Arc::downgrade(&shard),
@@ -203,6 +205,7 @@ impl Shard {
                 Ok(Watched::Unknown(DatabaseError::NoShard))
             };
         };
+
         let is_own = |writer: &String| {
             let marks = &self.known().marks;
             // A copy of a running home has the same id, and falls behind within seconds.
@@ -258,6 +261,7 @@ impl Shard {
                     &[&i32::from(row.shard), &marks[usize::from(row.shard)]],
                 )?;
             }
+
             if behind.is_empty() {
                 Ok(rows)
             } else {
@@ -266,6 +270,7 @@ impl Shard {
         });
         let mut known = self.known();
         let now = Instant::now();
+
         // The writers could not commit either, and get their time again once the database is back.
         let before = std::mem::take(&mut known.members);
         for row in rows? {

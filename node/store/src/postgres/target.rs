@@ -60,6 +60,7 @@ impl Target {
         if !has_scheme || url.len() > URL_MAX_BYTES || url.contains(char::is_control) {
             return Err(BadUrl("shape"));
         }
+
         // The client knows neither `sslrootcert` nor all words of `sslmode`, so these two are taken
         // out first.
         let host_at = url.find('@').unwrap_or(0);
@@ -71,6 +72,7 @@ impl Target {
         let mut mode = None;
         let mut roots = None;
         let mut others = Vec::new();
+
         for pair in query
             .trim_start_matches('?')
             .split('&')
@@ -83,15 +85,18 @@ impl Target {
                 _ => others.push(pair),
             }
         }
+
         base.parse::<Config>().map_err(|_| BadUrl("shape"))?;
         let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
         let mut config: Config = rest.parse().map_err(|_| BadUrl("options"))?;
         if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
             config.host(NO_HOST);
         }
+
         let insists = roots.is_some() || config.get_channel_binding() == ChannelBinding::Require;
         let roots = roots.filter(|roots| roots != "system").map(PathBuf::from);
         let checks_name = mode.as_deref() != Some("verify-ca");
+
         // Without the name, a public root would vouch for anybody.
         if roots
             .as_ref()
@@ -99,12 +104,14 @@ impl Target {
         {
             return Err(BadUrl("roots"));
         }
+
         let is_encrypted = match mode.as_deref() {
             Some("disable") => false,
             None | Some("allow" | "prefer") => insists || !is_local(&config),
             Some("require" | "verify-ca" | "verify-full") => true,
             Some(_) => return Err(BadUrl("sslmode")),
         };
+
         // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
         let is_socket = config.get_hostaddrs().is_empty()
             && config
@@ -116,6 +123,7 @@ impl Target {
         } else {
             SslMode::Disable
         });
+
         if config.get_connect_timeout().is_none() {
             config.connect_timeout(if count_hosts(&config) > 1 {
                 CONNECT_TO_EACH_WITHIN
@@ -129,6 +137,7 @@ impl Target {
         if count_hosts(&config) > 1 {
             config.target_session_attrs(TargetSessionAttrs::ReadWrite);
         }
+
         Ok(Self {
             config,
             roots,
@@ -154,6 +163,7 @@ impl Target {
                 .or(config.get_ports().first())
                 .map_or(PORT, |one| *one)
         };
+
         let hosts = Vec::from_iter(
             hosts
                 .iter()
@@ -207,6 +217,7 @@ impl Target {
                 .with_root_certificates(RootCertStore::empty())
                 .with_no_client_auth());
         }
+
         let verifier: Arc<dyn ServerCertVerifier> = match &self.roots {
             None => Arc::new(
                 rustls_platform_verifier::Verifier::new(provider).map_err(|_| Fault::Roots)?,
@@ -225,6 +236,7 @@ impl Target {
                 }
             }
         };
+
         Ok(builder
             .dangerous()
             .with_custom_certificate_verifier(verifier)

@@ -56,6 +56,7 @@ fn a_batch_puts_and_deletes_together_and_its_last_word_counts() {
         batch.put(b"back".to_vec(), b"4".to_vec());
         subject.commit(&batch);
         subject.commit(&Batch::new());
+
         for _ in 0..2 {
             let rows = subject.store().scan(b"", None, 10).unwrap();
             assert_eq!(
@@ -86,9 +87,11 @@ fn a_scan_is_in_byte_order_within_its_prefix() {
             &[0],
             &[1, 0xFE],
         ];
+
         for key in all {
             batch.put(key.to_vec(), vec![]);
         }
+
         subject.commit(&batch);
         for _ in 0..2 {
             let mut sorted = all.to_vec();
@@ -112,6 +115,7 @@ fn a_scan_goes_on_strictly_after_a_key_and_ends_at_its_limit() {
         for key in [&[1][..], &[2, 1], &[2, 1, 0], &[2, 3], &[2, 0xFF], &[3]] {
             batch.put(key.to_vec(), vec![]);
         }
+
         subject.commit(&batch);
         assert_eq!(keys(subject, &[2], None, 2), [vec![2, 1], vec![2, 1, 0]]);
         assert_eq!(
@@ -149,6 +153,7 @@ fn values_of_every_length_come_back() {
                     Some(&rows[at].1)
                 );
             }
+
             subject.store().check().unwrap();
             subject.reopen();
         }
@@ -171,6 +176,7 @@ fn a_value_that_changes_length_leaves_nothing_behind() {
                 "{from} to {to}"
             );
         }
+
         subject.store().check().unwrap();
         let mut batch = Batch::new();
         batch.delete(key);
@@ -193,6 +199,7 @@ fn a_full_step_of_long_rows_is_one_commit() {
             }
             subject.commit(&batch);
         }
+
         subject.reopen();
         for row in 0..64u8 {
             assert_eq!(
@@ -218,9 +225,11 @@ fn ten_thousand_rows_are_counted_in_pages() {
             }
             subject.commit(&batch);
         }
+
         subject.reopen();
         subject.store().check().unwrap();
         assert!(subject.store().size_bytes() > 10_000 * 200);
+
         let mut after: Option<Vec<u8>> = None;
         let mut count = 0u32;
         loop {
@@ -260,11 +269,13 @@ fn any_history_reads_like_a_sorted_map() {
                     batch.put(key, value);
                 }
             }
+
             subject.commit(&batch);
             if step % 50 == 49 {
                 subject.reopen();
                 subject.store().check().unwrap();
             }
+
             let prefix: Vec<u8> = (0..rng.below(2))
                 .map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)])
                 .collect();
@@ -282,6 +293,7 @@ fn any_history_reads_like_a_sorted_map() {
                 "step {step}"
             );
         }
+
         let rows = subject.store().scan(&[], None, usize::MAX).unwrap();
         assert!(rows.into_iter().eq(model));
     });

@@ -102,6 +102,7 @@ impl Damage {
         let zeroes = (0..20).map(|n| Self::Zeroes {
             at: length * n / 20 / PAGE_BYTES * PAGE_BYTES,
         });
+
         let cuts = [
             0,
             1,
@@ -142,6 +143,7 @@ impl Outcomes {
                     None => missing += 1,
                 }
             }
+
             let found = store.scan(&[], None, usize::MAX)?;
             wrong += found
                 .iter()
@@ -151,6 +153,7 @@ impl Outcomes {
             Ok((missing.max(ROWS as usize - found.len()), wrong))
         };
         let outcome = read();
+
         match outcome {
             Err(StoreFault::Damaged { .. }) => self.refused += 1,
             Err(ref fault) => panic!("damage is no fault of the disk: {fault:?}"),
@@ -206,6 +209,7 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
         }
         drop(open(engine, sound, true).unwrap());
     }
+
     println!("{outcomes:?}");
     outcomes
 }
@@ -256,9 +260,11 @@ fn a_redb_too_large_to_check_at_each_open_is_found_damaged_by_its_check() {
         }
         store.commit(&batch).unwrap();
     }
+
     drop(store);
     let length = fs::metadata(sound.join("store.redb")).unwrap().len();
     assert!(length > 16 * 1024 * 1024);
+
     let mut opened = 0;
     for damage in Damage::all(length).into_iter().step_by(6) {
         let damaged = tempfile::tempdir_in(&dir).unwrap();

@@ -74,6 +74,7 @@ fn moments(trace: &str, data_file: &str) -> Vec<Moment> {
                     thread: thread.clone(),
                 });
             }
+
             if call.ends_with("<unfinished ...>") {
                 begun.push((thread, sync));
             } else {
@@ -104,6 +105,7 @@ fn a_sync_that_began_after_the_last_write_ends_before_each_acknowledgement() {
         }
         return;
     }
+
     allod_platform::isolation::require_strace();
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
@@ -124,12 +126,14 @@ fn a_sync_that_began_after_the_last_write_ends_before_each_acknowledgement() {
         let output = finish(&mut child(&before, NAME, engine, dir.path()));
         assert!(output.status.success(), "{output:?}");
         assert_eq!(acknowledged(dir.path()).len(), COMMITS as usize);
+
         let trace = fs::read_to_string(trace).unwrap();
         let moments = moments(&trace, engine.data_file());
         let acknowledgements: Vec<usize> = (0..moments.len())
             .filter(|&at| moments[at] == Moment::Acknowledged)
             .collect();
         assert_eq!(acknowledgements.len(), COMMITS as usize);
+
         let mut from = 0;
         for to in acknowledgements {
             let since = &moments[from..to];
@@ -159,6 +163,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
         drop(store);
         return;
     }
+
     allod_platform::isolation::require_strace();
     for engine in ON_DISK {
         let outside = tempfile::tempdir().unwrap();
@@ -179,6 +184,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
         ];
         let output = finish(&mut child(&before, NAME, engine, &dir));
         assert!(output.status.success(), "{output:?}");
+
         let trace = fs::read_to_string(trace).unwrap();
         let lines: Vec<&str> = trace
             .lines()
@@ -196,6 +202,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
         } else {
             &["store.redb"]
         };
+
         for file in files {
             let path = format!("{store}/{file}");
             let named = format!("\"{path}\"");
@@ -207,6 +214,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
                 is_synced(&store, made.expect("it is made")),
                 "{file} has no name after a power cut: {trace}"
             );
+
             let written = lines
                 .iter()
                 .rposition(|line| line.contains("write") && line.contains(&open));
@@ -229,6 +237,7 @@ fn a_file_is_on_the_disk_before_it_takes_its_name_and_the_name_before_it_is_said
         }
         return;
     }
+
     allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
@@ -248,6 +257,7 @@ fn a_file_is_on_the_disk_before_it_takes_its_name_and_the_name_before_it_is_said
     ];
     let output = finish(&mut child(&before, NAME, EngineName::Sled, &dir));
     assert!(output.status.success(), "{output:?}");
+
     let trace = fs::read_to_string(trace).unwrap();
     let dir = dir.to_str().unwrap();
     let done = trace.lines().filter_map(|line| {
@@ -261,6 +271,7 @@ fn a_file_is_on_the_disk_before_it_takes_its_name_and_the_name_before_it_is_said
     let done: Vec<_> = done.collect();
     let made = ["mkdir /one", "sync ", "mkdir /one/two", "sync /one"];
     let new = "/one/two/vault.new";
+
     let replaced = [
         &format!("write {new}"),
         &format!("sync {new}"),
@@ -278,6 +289,7 @@ fn what_was_taken_away_does_not_come_back_with_a_power_cut() {
         shutdown_mark::remove(&dir).unwrap();
         return;
     }
+
     allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
@@ -297,6 +309,7 @@ fn what_was_taken_away_does_not_come_back_with_a_power_cut() {
     ];
     let output = finish(&mut child(&before, NAME, EngineName::Sled, &dir));
     assert!(output.status.success(), "{output:?}");
+
     let trace = fs::read_to_string(trace).unwrap();
     let lines: Vec<&str> = trace.lines().collect();
     let gone = format!("\"{}\"", dir.join("ended").display());
@@ -328,6 +341,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
         former.restore();
         return;
     }
+
     allod_platform::isolation::require_strace();
     let outside = tempfile::tempdir().unwrap();
     let dir = outside.path().canonicalize().unwrap();
@@ -347,6 +361,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
     ];
     let output = finish(&mut child(&before, NAME, EngineName::Sled, &dir));
     assert!(output.status.success(), "{output:?}");
+
     let trace = fs::read_to_string(trace).unwrap();
     let data = format!("<{}>", dir.join("store/db").display());
     let mut calls = trace.lines().filter(|line| line.contains(&data));
@@ -374,6 +389,7 @@ fn commit_until_failure(dir: &Path, engine: EngineName) {
                 Err(fault.clone()),
                 "a failed store answers"
             );
+
             fs::write(
                 dir.join("fault"),
                 if fault == StoreFault::Full {
@@ -412,6 +428,7 @@ fn failing(test: &str, inject: &str, expected: &str) {
             expected,
             "{engine}"
         );
+
         let acknowledged = acknowledged(dir.path());
         assert!(!acknowledged.is_empty());
         let store = open(engine, &store_dir, true).unwrap();
@@ -422,6 +439,7 @@ fn failing(test: &str, inject: &str, expected: &str) {
                 "{engine} lost {number}"
             );
         }
+
         store.check().unwrap();
         drop(store);
         if engine == EngineName::Sled {

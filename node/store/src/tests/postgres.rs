@@ -77,6 +77,7 @@ impl Site {
                 .add_shard(number, VAULT, b"the settings")
                 .unwrap()
         );
+
         let filler = Shard::new(self.database.clone(), number, &self.home(), PATIENT).unwrap();
         filler
             .seize(self.database.shards().unwrap().last().unwrap())

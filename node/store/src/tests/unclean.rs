@@ -37,11 +37,13 @@ fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>
             .for_each(|number| batch.put(number.to_be_bytes().to_vec(), vec![7; 200]));
         store.commit(&batch).unwrap();
     }
+
     drop(store);
     let mut store = open(engine, &live, true).unwrap();
     for number in 0..LATE {
         store.commit(&put(&late(number), &[number; 300])).unwrap();
     }
+
     copy(&live, &killed);
     (killed, store)
 }
@@ -143,6 +145,7 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
     let (killed, live) = killed(EngineName::Sled, dir.path(), 500);
     drop(live);
     let ended = dir.path().join("live");
+
     // The shutdown mark alone is enough proof.
     fs::remove_file(ended.join("commits")).unwrap();
     for sound in [killed, ended] {
@@ -160,6 +163,7 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
             if is_large {
                 enlarge(&damaged);
             }
+
             for _ in 0..2 {
                 assert_eq!(
                     loss(EngineName::Sled, &damaged),
@@ -185,6 +189,7 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
         .apply(&dir.join("db"))
     };
     let uncounted: fn(&Path) = |dir| fs::write(dir.join("commits"), [7; 32]).unwrap();
+
     // The commit count is right, so only the checksum reveals the loss.
     let row_gone: fn(&Path) = |dir| {
         let db = ::sled::Config::new()
@@ -196,6 +201,7 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
         db.remove(7_u32.to_be_bytes()).unwrap().unwrap();
         db.flush().unwrap();
     };
+
     for (number, damage) in [cut, uncounted, row_gone].into_iter().enumerate() {
         for is_large in [false, true] {
             let damaged = dir.path().join(format!("damaged-{number}-{is_large}"));
@@ -205,6 +211,7 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
             if is_large {
                 enlarge(&damaged);
             }
+
             let before = files(&damaged);
             let fault = open(EngineName::Sled, &damaged, true).err();
             assert!(
@@ -252,6 +259,7 @@ fn a_log_that_lost_its_end_after_a_kill_is_damaged_and_stays_as_it_was() {
     let cuts = (1..10).map(|back| Damage::Cut {
         length: length - back * 400,
     });
+
     for damage in flips.chain(cuts) {
         let damaged = dir.path().join("damaged");
         copy(&killed, &damaged);
@@ -262,6 +270,7 @@ fn a_log_that_lost_its_end_after_a_kill_is_damaged_and_stays_as_it_was() {
             matches!(fault, Some(StoreFault::Damaged { .. })),
             "{damage:?}: {fault:?}"
         );
+
         let after = files(&damaged);
         assert!(
             before.iter().all(|file| after.contains(file)),
@@ -287,6 +296,7 @@ fn a_store_that_is_behind_its_count_is_damaged_and_one_ahead_is_not() {
             None,
             "{engine}: a power cut leaves the count behind"
         );
+
         fs::copy(&newer, &older).unwrap();
         assert!(
             matches!(loss(engine, &killed), Some(StoreFault::Damaged { .. })),
@@ -306,6 +316,7 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
             let dir = dir.clone();
             std::thread::spawn(move || open(engine, &dir, true).err())
         };
+
         // A snapshot that the first process may still be writing must stay. This is sled's name for
         // one.
         let unfinished = dir.join("snap.0FFFFFFFFFFFFFFF.generating");
@@ -319,11 +330,13 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
             second.join().unwrap().is_some(),
             "{engine:?}: two have it open"
         );
+
         store.commit(&put(b"last", b"2")).unwrap();
         assert!(
             unfinished.exists(),
             "{engine:?}: it was taken away from under another"
         );
+
         drop(store);
         let store =
             open(engine, &dir, true).unwrap_or_else(|fault| panic!("{engine:?}: {fault:?}"));
@@ -361,6 +374,7 @@ fn a_large_store_is_counted_while_it_is_in_use() {
     }
     assert!(pieces > 50, "{pieces} pieces");
     assert_eq!(store.count_on(), Ok(Counted::All));
+
     store.check().unwrap();
     drop(store);
     assert!(ended_cleanly(&killed));

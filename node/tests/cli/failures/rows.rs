@@ -550,6 +550,7 @@ pub fn refused_rows() -> Vec<Row> {
     let read = "get contact/me/email --from ana";
     let path = || "contact/me/email".to_owned();
     let ana = || "ana".to_owned();
+
     vec![
         row(
             "get contact/me/emial",

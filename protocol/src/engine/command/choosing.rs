@@ -60,6 +60,7 @@ impl Live {
         let Some(invitation) = offers::open_choice(tx, post)? else {
             return Ok(ChoiceIs::Refused);
         };
+
         let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
             Ok(begun) => begun,
             Err(verdict) => return Ok(verdict),

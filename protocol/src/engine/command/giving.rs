@@ -116,6 +116,7 @@ impl Live {
                     |_, _| true,
                 )?);
             }
+
             tx.happened(WatchEvent {
                 path: Some(one.path.text()),
                 ..WatchEvent::new("field_changed", tx.wall())
@@ -128,6 +129,7 @@ impl Live {
             } else if !selectors.is_empty() {
                 return Err(Refusal::NotHeardYet { peer: peer.petname }.into());
             }
+
             let later = Telling {
                 sequence: None,
                 posting: Posting::No,
@@ -153,6 +155,7 @@ impl Live {
             Err(StepError::Refused(Refusal::PeerRestored { .. })) => {}
             other => return other,
         }
+
         let mut peer = Relationship::named(tx, name)?;
         match Turn::of(tx, &peer)? {
             Turn::Unreviewed => return Err(Refusal::GiftsUnreviewed {}.into()),
@@ -185,6 +188,7 @@ impl Live {
             ask,
             agreement,
         };
+
         let gift = Grant {
             is_record_by_record: is_by_column,
             ..give(tx, peer, terms)?
@@ -231,6 +235,7 @@ impl Live {
         let row =
             Incarnation::of(tx, peer)?.filter(|row| !row.owed.is_empty() && peer.gets_values());
         let Some(mut row) = row else { return Ok(()) };
+
         let mut owed = std::mem::take(&mut row.owed);
         row.save(tx, peer.id);
         while let Some((kind, purpose)) = owed
@@ -267,6 +272,7 @@ impl Live {
         {
             selectors.retain(|selector| lent.taken_back.is_some() || lent.selector != *selector);
         }
+
         if selectors.is_empty() {
             Ok(())
         } else {
@@ -296,9 +302,11 @@ fn owe(
             row.owed.push((column, purpose.clone()));
         }
     }
+
     if row.owed.len() > SELECTORS_MAX {
         return Err(not_yet().into());
     }
+
     row.save(tx, peer.id);
     Ok(())
 }
@@ -321,6 +329,7 @@ fn running_gifts<'g>(
         .filter(|grant| grant.mode == Mode::Give)
         .filter(of_kind);
     let running = Vec::from_iter(gifts.clone().filter(|gift| gift.is_active(tx.wall())));
+
     // A refusal holds until somebody at the company makes a new gift of that kind by hand.
     let refused_at = gifts
         .filter(|gift| gift.given_back)
@@ -393,6 +402,7 @@ fn still_to_give(
     let is_given = |path: &FieldPath, gift: &Grant| {
         covers(gift, path) && !(is_by_name && gift.is_record_by_record)
     };
+
     let selector = |path: &FieldPath| match is_by_name {
         true => Selector::Field(path.clone()),
         false => Selector::Column {

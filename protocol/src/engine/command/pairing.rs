@@ -40,6 +40,7 @@ impl Live {
             }
             .into());
         }
+
         let ask = ask
             .map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime)))
             .transpose()?
@@ -49,6 +50,7 @@ impl Live {
             customer,
             ask,
         };
+
         Ok(Invite::output(self.pairings.invite(
             tx,
             &self.reachable(),
@@ -90,6 +92,7 @@ impl Live {
         let named = Scanned::Code(code.clone()).named_markets().into_iter();
         let (markets, lost_markets) =
             named.partition(|url| still.iter().any(|market| market.url == *url));
+
         Ok(CodeView {
             markets,
             lost_markets,
@@ -122,6 +125,7 @@ impl Live {
         {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
+
         let sessions = &self.sessions;
         let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
             // Nodes in different homes share private addresses, so only a direct connection tells
@@ -180,6 +184,7 @@ impl Live {
                 }
             }
         }
+
         tx.reply(
             ticket,
             Ok(command::Confirm::output(self.pairings.view(id)?)),

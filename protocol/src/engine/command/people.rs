@@ -44,12 +44,14 @@ impl Live {
         if let Usage::Counted { reason } | Usage::Passed { reason, .. } = usage {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
+
         let mut views = Vec::new();
         let mut spent_bytes = 0;
         for (place, id) in people.iter().enumerate().take(PEOPLE_MAX) {
             if place % loans::PREFETCHED == 0 {
                 loans::prefetch(tx, &people[place..], usage)?;
             }
+
             // Each person has a whole budget, so that what is left out does not depend on who came
             // before.
             let mut budget = Budget {
@@ -89,6 +91,7 @@ impl Live {
             }
             .into());
         }
+
         let peer = Relationship::named(tx, peer)?;
         let mut uses = Uses::default();
         let heard = self.sessions.time_at_least(peer.id, tx.now.running);
@@ -108,12 +111,14 @@ impl Live {
             };
             uses.count(peer.id, grant, place, reason, tx.now);
         }
+
         uses.write(tx)?;
         audit::note(tx, peer.id, Deed::Read, Some(purpose), paths);
         let goes_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
         if goes_now {
             usage::report(tx, &peer)?;
         }
+
         let mut telling = self.telling_newest(tx, &peer)?;
         telling.sequence.take_if(|_| !goes_now);
         Ok(Telling {
@@ -148,13 +153,16 @@ impl Live {
             is_paused,
             withheld,
         };
+
         let Some(peer) = Relationship::find(tx, id)? else {
             return Ok(view);
         };
+
         view.is_paused = incarnation::is_paused(tx, &peer)?;
         if view.is_paused && matches!(usage, Usage::Kept | Usage::Counted { .. }) {
             view.withheld = loans::withheld(tx, &peer, purposes)?;
         }
+
         let heard = self.sessions.time_at_least(id, tx.now.running);
         let mut is_untold = false;
         let mut downloaded = Vec::new();
@@ -163,6 +171,7 @@ impl Live {
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = loans::for_recipient(tx, readable, to)?;
         }
+
         for (mut grant, mut loan, current) in readable {
             if *usage != Usage::NoValues {
                 let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
@@ -177,6 +186,7 @@ impl Live {
                         places.iter().map(|at| grant.selector(*at)),
                     );
                 }
+
                 match usage {
                     Usage::Counted { reason } => {
                         places
@@ -201,6 +211,7 @@ impl Live {
             }
             view.loans.push(loan);
         }
+
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage
             && view.loans.iter().all(|loan| loan.records.is_empty())
         {
@@ -209,6 +220,7 @@ impl Live {
             }
             .into());
         }
+
         // The report of a download is never held back, or a confirmation of a purge could overtake
         // it.
         let is_urgent = !downloaded.is_empty() && self.sessions.is_live(id);
@@ -224,11 +236,13 @@ impl Live {
             );
             downloads::add(tx, *download, id, downloaded, ends.into_iter().min())?;
         }
+
         if peer.state == PeerState::Paired
             && (is_urgent || is_untold && self.sessions.takes_report(id))
         {
             usage::report(tx, &peer)?;
         }
+
         Ok(PersonView {
             name: peer.petname,
             state: peer.state,

@@ -43,6 +43,7 @@ impl Live {
             tx.reply(ticket, Ok(command::Get::output(views)));
             return Ok(());
         }
+
         let relationship = Relationship::named(tx, &peer)?;
         let id = relationship.id;
         // A read that waits for its lender is answered in a later step, which does not know who
@@ -58,12 +59,14 @@ impl Live {
             }
             return Ok(());
         }
+
         let outcome = self.get_from(tx, ticket, &paths, &peer, &why);
         if let Err(StepError::Refused(Refusal::LeaseOver { .. })) = outcome
             && let Some(until) = relationship.doubts.paused_until
         {
             return Err(Refusal::LenderPaused { peer, until }.into());
         }
+
         match outcome {
             Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. }))
                 if self.sessions.is_live(id) =>
@@ -119,6 +122,7 @@ impl Live {
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
         }
+
         let heard = self.sessions.time_at_least(known.id, tx.now.running);
         let mut readings = Vec::with_capacity(paths.len());
         let mut sources = Vec::new();
@@ -126,6 +130,7 @@ impl Live {
             let Path::Field(path) = path else {
                 return Ok(None);
             };
+
             let Some(reading) = self
                 .cache
                 .read(tx, known.id, path, why.purpose.as_ref(), heard)?
@@ -137,9 +142,11 @@ impl Live {
             }
             readings.push(reading);
         }
+
         if !overlap::from_several_loans(&sources).is_empty() {
             return Ok(None);
         }
+
         for reading in &readings {
             self.uses.count(
                 known.id,
@@ -149,6 +156,7 @@ impl Live {
                 tx.now,
             );
         }
+
         audit::note(tx, known.id, Deed::Read, why.purpose.as_ref(), paths);
         Ok(Some(
             readings.into_iter().map(|reading| reading.view).collect(),
@@ -203,6 +211,7 @@ impl Live {
                             .map_err(|error| Refusal::bad_path(&field, &error))?;
                         wanted.push(record.field(field));
                     }
+
                     if wanted.len() == before {
                         let peer = peer.to_owned();
                         let record = record.to_string();
@@ -211,6 +220,7 @@ impl Live {
                 }
             }
         }
+
         let mut views: Vec<Option<FieldView>> = Vec::with_capacity(wanted.len());
         let mut live = Vec::new();
         let mut counted = Vec::new();
@@ -228,6 +238,7 @@ impl Live {
             if paths.iter().any(names_part) {
                 sources.push((path, outcome.grant()));
             }
+
             match outcome {
                 ReadOutcome::Value {
                     view,
@@ -247,6 +258,7 @@ impl Live {
                 }
             }
         }
+
         overlap::require_whole(tx, &relationship, &sources)?;
         if live.is_empty() {
             for (grant, selector) in counted {
@@ -259,6 +271,7 @@ impl Live {
             );
             return Ok(());
         }
+
         if let Some(until) = relationship.doubts.paused_until {
             return Err(Refusal::LenderPaused {
                 peer: peer.to_owned(),
@@ -266,12 +279,14 @@ impl Live {
             }
             .into());
         }
+
         if !self.sessions.is_live(relationship.id) {
             return Err(Refusal::NoLiveAnswer {
                 peer: peer.to_owned(),
             }
             .into());
         }
+
         let hour = tx.wall().as_millis() / 3_600_000;
         for (place, (_, grant, _, _, path)) in live.iter().enumerate() {
             let earlier = live[..place]
@@ -283,6 +298,7 @@ impl Live {
             } else {
                 0
             };
+
             if served + earlier >= grant.reads_per_hour as usize {
                 let most = u64::from(grant.reads_per_hour);
                 return Err(Refusal::TooManyReads {
@@ -293,6 +309,7 @@ impl Live {
                 .into());
             }
         }
+
         let get = self.waits.start_get(
             tx,
             ticket,
@@ -303,6 +320,7 @@ impl Live {
             },
             peer,
         );
+
         let extras = Extras::of(
             (!why.reason.is_empty())
                 .then(|| ReadReason(why.reason.clone()))
@@ -317,6 +335,7 @@ impl Live {
                     refused: 0,
                 };
             }
+
             grant.reads.served += 1;
             grant.save(tx);
             let nonce = tx.random_bytes();
@@ -332,6 +351,7 @@ impl Live {
                 &extras,
                 None,
             )?;
+
             let read = LiveRead {
                 get,
                 index,

@@ -57,6 +57,7 @@ impl Live {
             let taken = import.take(tx, item, settled.next())?;
             import.count(taken);
         }
+
         let import::Imported {
             view,
             written,
@@ -113,6 +114,7 @@ impl Live {
             let whose = about::audience(tx, &one.path.record)?;
             let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
             marked.extend(followers.mark(tx, &one.path, None, whose, has_it)?);
+
             // A record's id can be lent too, and it exists as soon as the record has a field.
             if one.made_record {
                 marked.extend(followers.mark(
@@ -123,6 +125,7 @@ impl Live {
                     has_it,
                 )?);
             }
+
             tx.happened(WatchEvent {
                 path: Some(one.path.text()),
                 ..WatchEvent::new("field_changed", tx.wall())
@@ -166,6 +169,7 @@ impl Live {
                     sequence = None;
                 }
             }
+
             let because = self.withheld(&relationship);
             self.plan_post(tx, &relationship);
             let posting = Self::posting(&relationship, because);
@@ -223,6 +227,7 @@ impl Live {
                 fields: removed,
             }],
         )?;
+
         self.waits
             .tell(tx, ticket, command::Remove::output(count), telling);
         Ok(())
@@ -238,6 +243,7 @@ impl Live {
         if removed.is_empty() {
             return Ok(Vec::new());
         }
+
         let mut given = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
@@ -257,6 +263,7 @@ impl Live {
                     version: record::ID_VERSION,
                 });
             }
+
             marked.extend(delivery::withdraw_removed(
                 tx, &mut given, &record, &fields, had_it,
             )?);
@@ -268,6 +275,7 @@ impl Live {
             // The deleted rows become permanently unreadable once their bucket has a new key.
             Job::reseal(tx, tx.record_tag(&record)[0])?;
         }
+
         self.wait_for_all(tx, &marked)?;
         let telling = self.cut_marked(tx, marked)?;
         // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain
@@ -276,6 +284,7 @@ impl Live {
         if Round::takes(tx, 0..=u8::MAX)? {
             return Ok(telling);
         }
+
         let is_gone = |selector: &Selector| match selector {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),

@@ -45,6 +45,7 @@ impl Live {
             }
             .into());
         }
+
         let relationship = Relationship::load(tx, grant.relationship)?;
         if relationship.state == PeerState::Paired {
             // Uses must be logged before the end. Reporting them changes the grant's row, so it is
@@ -52,6 +53,7 @@ impl Live {
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }
+
         let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
         self.wait_for(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
@@ -70,6 +72,7 @@ impl Live {
             let relationship = Relationship::load(tx, grant.relationship)?;
             return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
         }
+
         if !grant.can_be_taken_back() {
             let state = grant.state(tx.wall()).as_str().to_owned();
             return Err(Refusal::GrantIsOver {
@@ -78,6 +81,7 @@ impl Live {
             }
             .into());
         }
+
         let relationship = Relationship::load(tx, grant.relationship)?;
         let places = grant.live_selectors();
         let revoked = take_back(tx, &relationship, &mut grant, &places)?;
@@ -113,6 +117,7 @@ impl Live {
             if grant.direction != Direction::Given || !grant.can_be_taken_back() {
                 continue;
             }
+
             let places: Vec<u16> = grant
                 .live_selectors()
                 .into_iter()
@@ -122,6 +127,7 @@ impl Live {
                     selectors.is_empty() || selectors.contains(lent)
                 })
                 .collect();
+
             if !places.is_empty() {
                 let one = take_back(tx, &relationship, &mut grant, &places)?;
                 revoked.push((grant, one));
@@ -186,12 +192,14 @@ impl Live {
             lease_until.filter(|end| *end != Timestamp::NEVER)
         };
         let mut downloaded = false;
+
         for (grant, one) in &revoked {
             // A grant names each selector once.
             let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
             for (place, _) in (0..).zip(&grant.selectors).filter(|(_, lent)| taken(lent)) {
                 downloaded |= crate::sharing::downloads::was_heard(tx, grant, place)?;
             }
+
             let places = grant
                 .selectors
                 .iter()
@@ -207,6 +215,7 @@ impl Live {
                 tx.wall(),
             );
         }
+
         // Cells of other selectors that shared a withdrawn payload are resent.
         if self.sessions.is_live(relationship.id) {
             for (grant, _) in &mut revoked {
@@ -215,6 +224,7 @@ impl Live {
                 }
             }
         }
+
         self.plan_renewal(tx, relationship)?;
         self.press_end(tx, relationship)?;
         let named = revoked
@@ -276,17 +286,20 @@ impl Live {
                 .tell(tx, ticket, command::Forget::output(Vec::new()), Vec::new());
             return Ok(());
         }
+
         if relationship.state == PeerState::Closed {
             return Err(Refusal::PeerClosed {
                 peer: peer.to_owned(),
             }
             .into());
         }
+
         if relationship.state == PeerState::Paired {
             // This is the last chance to report pending uses.
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }
+
         sweep(tx, &relationship)?;
         let mut revoked = Vec::new();
         let at = tx.wall();
@@ -311,6 +324,7 @@ impl Live {
                 }
             }
         }
+
         Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
         log::append(tx, &relationship, &Closed {}, None)?;

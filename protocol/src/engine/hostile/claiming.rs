@@ -47,6 +47,7 @@ fn an_entry_with_a_false_receipt_is_refused() {
         }),
         ("another log", |ours| ours.log = LogId::from_bytes([9; 16])),
     ];
+
     for (name, lie) in lies {
         let (mut ours, mut peer) = one(PeerState::Paired);
         fetches(&mut ours, &mut peer);
@@ -73,6 +74,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
     let grant = lends(&mut ours, &peer, CITY);
+
     // The peer goes on dating its entries a day earlier.
     ours.late = Duration::from_secs(86_400);
     ours.does(command::RevokeGrant {
@@ -84,11 +86,13 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
         purge(shown(&mut ours, &peer, grant)),
         (Purge::Awaited, Some(Unconfirmed::Untold))
     );
+
     fetches(&mut ours, &mut peer);
     assert_eq!(
         purge(shown(&mut ours, &peer, grant)),
         (Purge::Awaited, Some(Unconfirmed::Heard))
     );
+
     peer.claims(
         &mut ours,
         &Body::Purged(Purged::Selectors {
@@ -102,6 +106,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
         purge(shown(&mut ours, &peer, grant)),
         (Purge::Confirmed, None)
     );
+
     let query = view::Log {
         peer: None,
         since: None,
@@ -131,6 +136,7 @@ fn a_claim_that_our_home_is_older_freezes_only_with_our_own_signature() {
             (PeerState::Paired, vec![Concern::FalseClaim])
         );
     }
+
     peer.says(&mut ours, &proven).unwrap();
     let refused = ours.sees(|tx| Relationship::paired(tx, "one").unwrap_err());
     assert_eq!(
@@ -178,6 +184,7 @@ fn a_peer_that_fills_the_disk_does_not_keep_out_the_revocation_of_another() {
         standing(&mut ours, &peers[0]).1,
         [Concern::OverQuota, Concern::Newer]
     );
+
     peers[1]
         .claims(
             &mut ours,

@@ -46,6 +46,7 @@ fn grants_of_two_peers_with_one_id_are_held_and_purged_apart() {
         peer.claims(&mut ours, &body, Some(&payload)).unwrap();
         assert_eq!(reads(&mut ours, peer), Ok(format!("version {version}")));
     }
+
     peers[1]
         .claims(
             &mut ours,
@@ -97,6 +98,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
         peer.claims(&mut ours, &asked(agreed, "to deliver"), None)
             .unwrap();
     }
+
     let of = |ours: &mut Ours, peer: &str| {
         let page = Page {
             limit: 100,
@@ -109,18 +111,21 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
         }) else {
             panic!("asks")
         };
+
         asks.items
             .into_iter()
             .find(|ask| ask.peer == peer)
             .expect("it is shown")
     };
     assert_eq!(of(&mut ours, "one").ask, agreed.to_string());
+
     let ask = of(&mut ours, "other").ask;
     assert_ne!(
         ask,
         agreed.to_string(),
         "the person can name each of the two"
     );
+
     ours.does(command::AnswerAsk {
         ask,
         only: Vec::new(),
@@ -133,6 +138,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
         ["one", "other"].map(|peer| of(&mut ours, peer).state),
         [AskState::Open, AskState::Granted]
     );
+
     let given = ours.sees(|tx| Grant::with(tx, peers[1].ours).unwrap());
     assert_eq!(
         given[0].said().ask,

@@ -22,6 +22,7 @@ fn reports(ours: &mut Ours, peer: &mut Peer, grant: GrantId, round: usize) {
         from: at,
         to: at,
     };
+
     let notes = (0..256).map(|number| UseNote {
         reason: format!("{round:0>60} {number:0>60}"),
         kept: number == 1,
@@ -54,6 +55,7 @@ fn cost(ours: &mut Ours, peer: &Peer, grant: GrantId) -> (usize, usize) {
         grant: grant.long(),
     })
     .unwrap();
+
     ours.does(view::Used {
         peer: None,
         since: None,

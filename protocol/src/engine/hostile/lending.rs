@@ -139,6 +139,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
     let mut busy = peers.remove(0);
     let mut other = peers.remove(0);
+
     // Its grant's id begins with the lowest byte, so its jobs sort first.
     let lowest = GrantId::from_bytes([0; 16]);
     is_lent(&mut ours, &mut busy, lowest, CITY);
@@ -150,6 +151,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
         (1, 0, 1),
     )]);
     other.claims(&mut ours, &body, Some(&payload)).unwrap();
+
     // Sending a value and its removal forces a reseal. A new key then prepares the next round.
     let mut epoch = 0;
     let mut makes_work = |ours: &mut Ours| {
@@ -162,6 +164,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
             cells: vec![sealed.into()],
         }
         .encode();
+
         busy.claims(
             ours,
             &Body::Cells(Cells {
@@ -176,6 +179,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
             grant: lowest,
             keys: vec![(0, epoch)],
         });
+
         busy.claims(
             ours,
             &body,
@@ -189,6 +193,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
         .unwrap();
     };
     makes_work(&mut ours);
+
     other
         .claims(
             &mut ours,
@@ -204,6 +209,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
         makes_work(&mut ours);
         ours.works();
     }
+
     let grant = ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap());
     assert_eq!(
         (grant.state(grant.not_before), grant.purge),
@@ -224,6 +230,7 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
         })
     };
     let before = said(&mut ours);
+
     ours.begins_again_with(|tx| {
         let selectors = (0..).take(SELECTORS_MAX + 1).collect();
         Job::Purge {
@@ -234,6 +241,7 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
         }
         .start(tx);
     });
+
     for _ in 0..100 {
         ours.works();
     }
@@ -248,6 +256,7 @@ fn what_is_gone_and_was_never_held_makes_no_work_and_no_entry() {
     while is_at_work(&mut ours) {
         ours.works();
     }
+
     let with = peer.ours;
     let last = |ours: &mut Ours| {
         ours.sees(|tx| {
@@ -262,6 +271,7 @@ fn what_is_gone_and_was_never_held_makes_no_work_and_no_entry() {
     let (body, _) = cells(vec![gone(1)]);
     peer.claims(&mut ours, &body, None).unwrap();
     assert!(!matches!(last(&mut ours), Body::Purged(_)) && !is_at_work(&mut ours));
+
     let (sent, payload) = cells(vec![cell(&mut peer, 1, 0, 1)]);
     peer.claims(&mut ours, &sent, Some(&payload)).unwrap();
     assert_eq!(reads(&mut ours, &peer), Ok("version 1".to_owned()));
@@ -324,6 +334,7 @@ fn a_listing_ends_whatever_ids_others_choose() {
         peer.claims(&mut ours, &asked(AskId::from_bytes(bytes), ""), None)
             .unwrap();
     }
+
     let mut grants = 0;
     let mut asks = 0;
     let mut after = None;
@@ -338,6 +349,7 @@ fn a_listing_ends_whatever_ids_others_choose() {
         let Ok(Some(listed)) = listed else {
             panic!("{listed:?}")
         };
+
         grants += listed.items.len();
         after = listed.next;
         let listed = ours.does(view::Asks {
@@ -348,9 +360,11 @@ fn a_listing_ends_whatever_ids_others_choose() {
                 after: after_ask,
             },
         });
+
         let Ok(Some(listed)) = listed else {
             panic!("{listed:?}")
         };
+
         asks += listed.items.len();
         after_ask = listed.next;
     }
@@ -370,6 +384,7 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
             nonce: [nonce; 16],
         })
     };
+
     for hour in 0..4 {
         ours.late = Duration::from_secs(3_600 * hour);
         for nonce in 0..60 {
@@ -382,6 +397,7 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
             );
         }
     }
+
     let with = peer.ours;
     let (payloads, noted, flights) = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
@@ -394,6 +410,7 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
             ))
             .unwrap()
         };
+
         let noted = Grant::find(tx, with, grant)
             .unwrap()
             .unwrap()
@@ -420,6 +437,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         peer.says(&mut ours, &message),
         Some(SessionAnswer::Sealed { .. })
     ));
+
     let lending = Lending {
         peer: peer.name().to_owned(),
         selectors: vec![CITY.parse().unwrap()],
@@ -428,6 +446,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         mode: Mode::Follow,
         terms: None,
     };
+
     ours.does(command::Grant {
         lending,
         lease: Some(Duration::from_secs(20)),
@@ -440,6 +459,7 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         [older],
         "what the broken line carried is resent at once"
     );
+
     let mut renewed = Vec::new();
     for seconds in 1..=12 {
         ours.late = Duration::from_secs(seconds);
@@ -470,6 +490,7 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
     let (Body::Granted(granted), _) = granted(live) else {
         panic!("a grant")
     };
+
     let street = "contact/me/street";
     let selectors = vec![street.parse().unwrap()];
     let body = Body::Granted(Granted {
@@ -481,6 +502,7 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
     peer.claims(&mut ours, &body, None).unwrap();
     let with = peer.ours;
     let mut used = Vec::new();
+
     for outcome in [ServedOutcome::Nothing, ServedOutcome::Value { version: 1 }] {
         let paths = [CITY, street]
             .map(|path| Path::Field(path.parse().unwrap()))
@@ -491,6 +513,7 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
         let (_, cell) = cell_of(&mut peer, live, (street, None), (1, u32::MAX, 1));
         let payload = ServedPayload { key: [1; 32], cell }.encode();
         let payload = matches!(outcome, ServedOutcome::Value { .. }).then_some(payload.as_slice());
+
         let served = Body::Served(Served {
             grant: live,
             selector: 0,
@@ -531,12 +554,14 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
         })
     };
     let at_once = USED_REPORTS_AT_ONCE as usize;
+
     for hour in 0..3 {
         for seconds in (0..3_600).step_by(10) {
             ours.late = Duration::from_secs(3_600 * hour + seconds);
             assert!(reads(&mut ours, &peer).is_ok());
             ours.works();
         }
+
         ours.late = Duration::from_secs(3_600 * (hour + 1));
         ours.works();
         assert_eq!(
@@ -545,10 +570,12 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
             "hour {hour}"
         );
     }
+
     // After an hour without reads, the next one is reported at once.
     ours.late = Duration::from_secs(3_600 * 4);
     ours.works();
     assert!(reads(&mut ours, &peer).is_ok());
+
     ours.late += Duration::from_secs(5);
     ours.works();
     assert_eq!(told(&mut ours), (at_once + 4, 360 * 3 + 1));
@@ -560,6 +587,7 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
     is_lent(&mut ours, &mut peer, id(), CITY);
     let (body, payload) = cells(vec![cell(&mut peer, 1, 0, 1)]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
+
     // Each report covers two reads.
     let times = 2 * u64::from(USED_REPORTS_AT_ONCE) + 4;
     for number in 0..times {
@@ -567,9 +595,11 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
         assert!(reads(&mut ours, &peer).is_ok());
         ours.works();
     }
+
     let with = peer.ours;
     let told = |ours: &mut Ours| ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses);
     assert!(told(&mut ours) < times);
+
     ours.does(command::Forget {
         peer: peer.name().to_owned(),
     })
@@ -589,6 +619,7 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
         mode: Mode::Follow,
         terms: None,
     };
+
     ours.does(command::Grant {
         lending,
         lease: None,
@@ -628,6 +659,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
         mode: Mode::Follow,
         terms: None,
     };
+
     ours.does(command::Grant {
         lending,
         lease: None,
@@ -644,6 +676,7 @@ fn a_grant_ends_at_its_time_and_nobody_is_woken_for_nothing_before() {
     rests(&mut ours);
     let grant = lends_for_a_minute(&mut ours, &peer);
     assert!(rests(&mut ours) > Duration::from_millis(100));
+
     let id = peer.ours;
     let mut has_ended = |late| {
         ours.late = Duration::from_secs(late);
@@ -690,6 +723,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         .unwrap();
     let grant = lends_as(&mut ours, &peer, AMOUNT, Mode::Reference);
     let with = peer.ours;
+
     // These are the first and the last record in the store's order.
     let records = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
@@ -700,6 +734,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
             (relationship.pseudonym(&path), path)
         })
     });
+
     let read = |record| {
         Body::Read(Read {
             grant,
@@ -708,6 +743,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
             nonce: [3; 16],
         })
     };
+
     let answered = [0, 1].map(|place| {
         let answer = peer
             .claims(&mut ours, &read(records[place].0), None)
@@ -718,6 +754,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         path: Path::Record(records[0].1.clone()),
     })
     .unwrap();
+
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let log = relationship.my_log;
@@ -730,6 +767,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
             ))
             .unwrap()
         });
+
         let served = here.filter_map(|sequence| {
             match kinds::kept_body(tx, &relationship, log, sequence).unwrap() {
                 Some((_, Body::Served(served))) => served.record,
@@ -761,6 +799,7 @@ fn nobody_lends_for_a_purpose_that_is_none() {
     let Body::Asked(asked) = asked(ask, "") else {
         panic!("an ask")
     };
+
     peer.claims(
         &mut ours,
         &Body::Asked(Asked {
@@ -770,6 +809,7 @@ fn nobody_lends_for_a_purpose_that_is_none() {
         None,
     )
     .unwrap();
+
     let answer = |ask: AskId| command::AnswerAsk {
         ask: ask.long(),
         only: Vec::new(),

@@ -124,6 +124,7 @@ fn a_new_kind_extra_or_case_is_sent_only_once_the_peer_reads_it() {
         [true; 3],
         "its first entry says what it reads"
     );
+
     for (release, expected) in [(0, [false; 3]), (1, [true, true, false]), (2, [true; 3])] {
         RELEASE.set(release);
         let list = Body::Speaks(Body::spoken());
@@ -168,6 +169,7 @@ fn a_revocation_passes_a_newer_version_an_unknown_case_and_an_unknown_odd_extra(
         2,
         "no notice answers a notice"
     );
+
     let bytes = [
         Revoked {
             grant: id(),
@@ -177,6 +179,7 @@ fn a_revocation_passes_a_newer_version_an_unknown_case_and_an_unknown_odd_extra(
         vec![99, 1, 0],
     ]
     .concat();
+
     peer.claims(&mut ours, &Body::Unknown { kind: 10, bytes }, None)
         .unwrap();
     assert_eq!(reads(&mut ours, &peer), Err(Code::Revoked));
@@ -209,6 +212,7 @@ fn what_ended_while_it_was_unreadable_leaves_no_keys_and_does_not_come_back() {
                 .unwrap()
                 .is_empty()
         }));
+
         update(&mut ours, &mut peer, 1);
         assert!(
             ours.sees(|tx| Grant::open_with(tx, peer.ours).unwrap().is_empty()),
@@ -233,6 +237,7 @@ fn what_turns_out_malformed_or_outdated_after_the_update_is_dropped_alone() {
         Some(b"no keys"),
     )
     .unwrap();
+
     for body in [
         with(&named("before"), &Condition),
         named("now"),
@@ -240,6 +245,7 @@ fn what_turns_out_malformed_or_outdated_after_the_update_is_dropped_alone() {
     ] {
         peer.claims(&mut ours, &body, None).unwrap();
     }
+
     update(&mut ours, &mut peer, 1);
     assert!(
         written(&mut ours, &peer).contains(&Body::Notice(Notice::Dropped {
@@ -265,6 +271,7 @@ fn a_flood_of_unreadable_entries_fills_neither_the_backlog_nor_our_log() {
         (waiting(&mut ours, &peer), written(&mut ours, &peer).len()),
         (BACKLOG_MAX, BACKLOG_MAX)
     );
+
     for _ in 0..3 {
         peer.claims(
             &mut ours,
@@ -288,6 +295,7 @@ fn notices_reach_the_person_also_after_the_end() {
         since: None,
         text: "A laptop was stolen.".to_owned(),
     };
+
     for notice in [
         Notice::TooOld {
             sequence: 2,
@@ -305,6 +313,7 @@ fn notices_reach_the_person_also_after_the_end() {
         2
     );
     assert_eq!(problem(&mut ours), Some("concern-older"));
+
     peer.claims(&mut ours, &Body::Speaks(Body::spoken()), None)
         .unwrap();
     assert_eq!(problem(&mut ours), None);

@@ -47,6 +47,7 @@ fn a_peer_is_no_stranger_to_the_network_once_it_proved_itself() {
         ours.lines.values().copied().collect::<Vec<_>>(),
         [true, false]
     );
+
     says_a_word(&mut ours, &mut peers[0]);
     assert_eq!(
         ours.lines.values().copied().collect::<Vec<_>>(),
@@ -138,6 +139,7 @@ fn whoever_came_to_a_persons_full_node_keeps_its_place_for_a_while() {
     for peer in &mut peers[1..SESSIONS_MAX] {
         comes(&mut ours, peer);
     }
+
     let newcomer = &mut peers[SESSIONS_MAX];
     ours.greeted_by(newcomer);
     let first = newcomer.entries(1..=1);
@@ -159,12 +161,14 @@ fn a_request_that_was_lost_with_a_connection_does_not_cut_off_the_peer_that_is_b
     });
     let lost = ours.sends(step);
     assert_eq!(lost.len(), 1);
+
     ours.greeted_again_by(&mut peers[0]);
     says_a_word(&mut ours, &mut peers[0]);
     let step = ours.takes(Event::Failed {
         outbound_id: lost[0],
     });
     assert_eq!(ours.lines.len(), 1);
+
     let probe = ours.sends(step);
     assert_eq!(probe.len(), 1, "it may be the line");
     ours.takes(Event::Failed {

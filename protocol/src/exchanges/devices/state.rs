@@ -162,6 +162,7 @@ pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
         let Some(present) = record::present(tx, &Detail::path_of(field))? else {
             continue;
         };
+
         let detail = Detail {
             field: field.to_owned(),
             value: present.value.to_string(),
@@ -187,6 +188,7 @@ pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
             lent.push((holder, grant));
         }
     }
+
     lent.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
     Ok(lent)
 }
@@ -203,6 +205,7 @@ fn untold(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
             }
         }
     }
+
     untold.retain(|(holder, _)| holder.their_profile.kind != NodeKind::Agent);
     Ok(untold)
 }

@@ -39,6 +39,7 @@ impl Task for Mark {
         if DeviceRow::of(tx, peer.id)?.is_some() {
             return Ok(());
         }
+
         let are_persons = peer.their_profile.kind == NodeKind::Person && !about::is_companys(tx)?;
         // Nobody compares the words of a counter code or of a chosen offer.
         let Arrival {
@@ -47,6 +48,7 @@ impl Task for Mark {
         if !are_persons || by_code.is_some() || by_offer.is_some() || peer.confirmed_here {
             return Err(Refusal::NotADevice {}.into());
         }
+
         if DeviceRow::all(tx)?
             .iter()
             .filter(|(other, _)| other.state != PeerState::Closed)
@@ -58,6 +60,7 @@ impl Task for Mark {
             }
             .into());
         }
+
         tx.put(&Key::device(peer.id), &DeviceRow::default());
         Ok(())
     }
@@ -116,6 +119,7 @@ fn tell(
         row.has_told_mark = true;
         tx.put(&Key::device(peer.id), &row);
     }
+
     if state == LinkState::Linked {
         let (ours, undelivered) = DeviceState::ours(tx)?;
         let payload = Zeroizing::new(ours.encode());
@@ -188,6 +192,7 @@ impl Task for List {
                 unlisted,
             } = shown.unwrap_or_default();
             loans.retain(|loan| loan.until.is_none_or(|until| tx.wall() < until));
+
             let with_request = |loan: Loan| {
                 let undelivered = row.undelivered.iter().find(|one| one.grant == loan.grant);
                 DeviceLoan {
@@ -201,6 +206,7 @@ impl Task for List {
                     loan,
                 }
             };
+
             views.push(DeviceView {
                 id: peer.id,
                 name: peer.petname,

@@ -50,6 +50,7 @@ pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invita
     let Some(own) = OwnOffer::posted_as(tx, first_half(choice.offer).into())? else {
         return Ok(None);
     };
+
     let is_taken =
         !matches!(own.audience, Audience::Everybody) && !own.chosen_by(tx, 1)?.is_empty();
     let may = own.ending(tx.wall()).is_none() && !is_taken;
@@ -71,6 +72,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     let named =
         recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
     selectors.retain(|selector| named.iter().any(|one| one.selectors.contains(selector)));
+
     // A customer who chooses again and again must not fill our store with asks.
     let is_repeated =
         |ask: &Ask| ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ONCE_IN;
@@ -80,6 +82,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     {
         return Ok(());
     }
+
     let until = Some(tx.wall().after(Duration::from_secs(offer.keeps_s)));
     let mode = Mode::usual_for(&selectors);
     let purpose = offer.purpose.clone();
@@ -91,6 +94,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
         mode,
         terms: None,
     };
+
     match tx.attempt(|tx| ask::ask(tx, peer, &lending, &[], Some(offer.name.as_str()), None)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
@@ -122,6 +126,7 @@ impl EntryHandler for Chosen {
         let Some(own) = chosen(tx, said.body())? else {
             return Ok(());
         };
+
         let key = own.choosers_key().and(peer.id.as_bytes());
         if !said.body().stands {
             if tx.has(&key)? {
@@ -137,6 +142,7 @@ impl EntryHandler for Chosen {
         if own.ending(tx.wall()).is_some() {
             return Ok(());
         }
+
         ask_for_recipients(tx, peer, &own.offer)?;
         let mut texts: Vec<_> = own
             .offer

@@ -95,6 +95,7 @@ impl Following {
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
+
         let told = log::append(
             tx,
             peer,
@@ -103,6 +104,7 @@ impl Following {
             },
             None,
         );
+
         // A company must not keep the user following by claiming that it can't read this.
         if categories.is_empty() {
             unless_too_old(told).map(drop)
@@ -117,6 +119,7 @@ impl Following {
         if categories.is_empty() {
             return Ok(row.remove(tx)?);
         }
+
         Self { categories, ..row }.save(tx);
         Ok(())
     }
@@ -165,6 +168,7 @@ impl Following {
             .iter()
             .map(|own| (own.id, own.offer.category))
             .collect();
+
         if self.is_ours
             || is_restless
             || has == self.has
@@ -172,9 +176,11 @@ impl Following {
         {
             return Ok(());
         }
+
         for (offer, _) in self.has.iter().filter(|one| !has.contains(one)) {
             unless_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
         }
+
         for own in wanted
             .iter()
             .filter(|own| self.has.iter().all(|(id, _)| *id != own.id))
@@ -187,6 +193,7 @@ impl Following {
             };
             unless_too_old(log::append(tx, peer, &body, None))?;
         }
+
         self.has = has;
         self.save(tx);
         Ok(())
@@ -266,6 +273,7 @@ impl Task for CountFollowers {
             if row.is_ours || row.categories.is_empty() {
                 continue;
             }
+
             found.all += 1;
             row.categories
                 .iter()
@@ -404,6 +412,7 @@ impl EntryHandler for Offered {
                 .filter(|wish| wish.is_ours() && wish.need.category == category && has_room(wish))
                 .map(Some));
         }
+
         let follows = Following::find(tx, peer.id, ONLY)?
             .is_some_and(|row| row.is_ours && row.categories.contains(&category));
         Ok(
@@ -428,6 +437,7 @@ impl EntryHandler for Offered {
                 said.body(),
             ),
         }
+
         watch_event::of_peer(tx, peer, "offer");
         Ok(())
     }

@@ -199,6 +199,7 @@ impl OwnOffer {
         if offer.terms.is_empty() {
             offer.terms = sets::announced(tx)?.unwrap_or_default().0;
         }
+
         offer.issued = Shop::issue(tx)?;
         if offer.until <= offer.issued {
             return Err(Refusal::BadEnd {}.into());
@@ -206,6 +207,7 @@ impl OwnOffer {
         if !offer.is_within_limits() {
             return Err(Refusal::BadOffer {}.into());
         }
+
         if let Some(path) = offer
             .asks
             .iter()
@@ -216,9 +218,11 @@ impl OwnOffer {
             }
             .into());
         }
+
         if Shop::of(tx)?.kept >= KEPT_MAX {
             return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
         }
+
         let id = OfferId::random(tx.rng);
         Ok(Self::enter(tx, id, offer, audience, wish_until)?)
     }
@@ -231,9 +235,11 @@ impl OwnOffer {
                 ..known
             });
         }
+
         while tx.has(&issued_key(offer.issued))? {
             offer.issued = offer.issued.after(Duration::from_millis(1));
         }
+
         Shop::change(tx, |shop| {
             shop.last_issued = shop.last_issued.max(offer.issued)
         })?;
@@ -289,6 +295,7 @@ impl OwnOffer {
             .scan_raw(&prefix, None, STEP_WRITES_MAX)?
             .into_iter()
             .map(|(key, _)| OfferId::from(key.last_id()));
+
         match &ids
             .filter(|id| id.long().starts_with(beginning))
             .collect::<Vec<_>>()[..]
@@ -392,6 +399,7 @@ impl OwnOffer {
             self.wake_at(tx, at);
             return Ok(());
         }
+
         if is_chosen {
             tx.scan_raw(&self.choosers_key(), None, 16)?
                 .iter()
@@ -436,6 +444,7 @@ impl OwnOffer {
                     .and(self.id.as_bytes()),
             );
         }
+
         tx.delete(&Index::Unposted.key().and(self.id.as_bytes()));
         tx.delete(&issued_key(self.offer.issued));
         tx.delete(&Self::key(self.id));

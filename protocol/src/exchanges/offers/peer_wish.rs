@@ -101,6 +101,7 @@ impl PeerWish {
             }
             .into());
         }
+
         let id = IntentId::random(tx.rng);
         let Need {
             category,
@@ -240,12 +241,14 @@ impl Case for PeerWish {
         if theirs.is_none() {
             return Ok(self.remove(tx)?);
         }
+
         if !self.is_ours() {
             return self
                 .quotes
                 .iter()
                 .try_for_each(|quote| log::append(tx, peer, quote, None).map(drop));
         }
+
         self.drop_payload(tx);
         self.quotes.clear();
         self.save(tx);
@@ -289,6 +292,7 @@ impl EntryHandler for Wished {
             last_day,
             terms,
         } = said.body().clone();
+
         // It has no payload if it ended before it left.
         let told = said
             .payload()
@@ -304,6 +308,7 @@ impl EntryHandler for Wished {
         if !need.is_within_limits() {
             return Err(Misbehaviour::Malformed.into());
         }
+
         let mut wish = PeerWish::new(peer, wish, tx.wall(), need, terms);
         wish.begin(tx)?;
         watch_event::of_case(tx, peer, "intent", wish.shown);

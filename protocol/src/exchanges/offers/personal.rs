@@ -60,6 +60,7 @@ impl Personal {
                 .into_iter()
                 .map(|own| Self::Quote(Quote(own).into())),
         );
+
         for row in tx.keys(&Index::Choosers.key())? {
             if row.last_id() == *peer.id.as_bytes()
                 && let Some(at) = tx.get(&row)?
@@ -71,6 +72,7 @@ impl Personal {
                 });
             }
         }
+
         all.extend(
             threads::Stored::all(tx, peer)?
                 .into_iter()
@@ -132,6 +134,7 @@ impl Personal {
                 ]
             }
         };
+
         fields
             .into_iter()
             .map(|(name, value)| (FieldName::known(name), value))
@@ -164,6 +167,7 @@ pub(crate) fn ended_by_erasure(
             wish.end(tx, peer)?;
         }
     }
+
     if erased("followed_offers") && peer.may_be_told() {
         Following::set(tx, peer, Vec::new())
     } else {

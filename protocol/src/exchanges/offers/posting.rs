@@ -68,6 +68,7 @@ pub(super) fn sign(
     if markets.is_empty() {
         return Ok(None);
     }
+
     let mut fresh = || StoredKey::keep(&SecretKey::random(tx.rng));
     let fresh = (fresh(), fresh());
     let inbox = Shop::change(tx, |shop| {
@@ -83,6 +84,7 @@ pub(super) fn sign(
         }
     })?;
     let seller = seller(tx, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish))?;
+
     Ok(seller.map(|seller| SignedOffer {
         offer,
         inbox,
@@ -140,6 +142,7 @@ pub(super) fn sign_as_issued(
     own.signed = None;
     own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
+
     let markets: Vec<MarketUrl> = signed
         .inbox
         .boxes
@@ -181,6 +184,7 @@ pub(super) fn withdraw(
     else {
         return Ok(());
     };
+
     let Offer {
         name,
         category,
@@ -200,6 +204,7 @@ pub(super) fn withdraw(
         Withdrawal::SIGNED_AS,
         &(&name, category, &countries, at, until),
     )?;
+
     own.outgoing = match seller {
         Some(seller) if !countries.is_empty() => Some(Outgoing {
             places: places(&markets, &own.offer, &countries),
@@ -255,6 +260,7 @@ impl Task for Postings {
                 own.save(tx);
             }
         }
+
         let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
         let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
         let postings = page
@@ -288,6 +294,7 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
     else {
         return Vec::new();
     };
+
     // A quote goes to the markets that its wish names. A board of a market that was removed gets
     // nothing more.
     let may = |place: &&Place| {
@@ -299,6 +306,7 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
         to: place.to.clone(),
         post: outgoing.post.clone(),
     };
+
     outgoing
         .places
         .iter()
@@ -327,6 +335,7 @@ impl Task for Posted {
         let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else {
             return Ok(());
         };
+
         let is_there = |place: &Place| place.market == posting.market.url && place.to == posting.to;
         match self {
             Self::Stored(_) => outgoing
@@ -335,6 +344,7 @@ impl Task for Posted {
                 .for_each(|place| place.is_posted |= is_there(place)),
             Self::Refused(_) => outgoing.places.retain(|place| !is_there(place)),
         }
+
         own.save(tx);
         Ok(())
     }
@@ -362,6 +372,7 @@ impl Task for PostAgain {
             {
                 is_changed |= std::mem::take(&mut place.is_posted);
             }
+
             if is_changed {
                 own.save(tx);
             }

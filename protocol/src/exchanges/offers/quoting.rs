@@ -155,6 +155,7 @@ impl Task for QuotePeer {
         if usize::from(wish.quoted) >= QUOTES_PER_SELLER_MAX {
             return Err(too_many());
         }
+
         let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
         let id = wish.key().1;
         let terms = takes_wish_terms.then(|| wish.terms.clone());
@@ -164,6 +165,7 @@ impl Task for QuotePeer {
             shown: wish.shown,
             terms,
         };
+
         let own = OwnOffer::new(
             tx,
             Offer {
@@ -173,6 +175,7 @@ impl Task for QuotePeer {
             audience,
             wish.need.until(),
         )?;
+
         let quote = Offered {
             id: own.id,
             wish: Some(id),
@@ -214,6 +217,7 @@ impl Task for QuoteBoard {
         if tx.count_up_to(&quotes, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
             return Err(too_many());
         }
+
         // A stranger's last day must not keep our rows for years.
         let until = wish
             .need
@@ -235,6 +239,7 @@ impl Task for QuoteBoard {
             to: Target::Box(one.name),
             is_posted: false,
         };
+
         let post = Post::Quote(Quote {
             wish: hash,
             envelope,

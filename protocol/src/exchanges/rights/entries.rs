@@ -213,6 +213,7 @@ impl EntryHandler for Requested {
         {
             return Ok(());
         }
+
         let earlier = if incarnation::is_resumed(tx, peer)? {
             body.received
         } else {
@@ -231,10 +232,12 @@ impl EntryHandler for Requested {
         request.answer_key = said.extras().get();
         request.begin(tx)?;
         watch_event::of_case(tx, peer, "right_requested", request.shown);
+
         // A resent request already has its receipt.
         if earlier.is_none() {
             offer(tx, peer, &request.step(Step::Received, now), None)?;
         }
+
         if request.body.has_corrections() {
             Parcel::expect(tx, peer, &request, 1)
         } else {
@@ -276,6 +279,7 @@ impl EntryHandler for Answered {
         else {
             return Ok(None);
         };
+
         let may = match self.step {
             step if !request.is_ours => step.is_the_askers(),
             Step::Received => request.body.received.is_none(),
@@ -304,6 +308,7 @@ impl EntryHandler for Answered {
         } else {
             body.step
         };
+
         // A receipt is due with the first acknowledgement of the request. Delaying it gains the
         // company no time.
         let own = log::own(tx, peer)?;
@@ -316,6 +321,7 @@ impl EntryHandler for Answered {
             tx.wall()
         };
         let at = body.at.min(latest).max(request.body.asked);
+
         if matches!(step, Step::Done | Step::Partly) {
             request.outcome = said.extras().get::<Outcome>();
             request.covered = said.extras().get();
@@ -325,11 +331,13 @@ impl EntryHandler for Answered {
                     done.clone().any(|count| count.kind.as_str() == kind)
                 })?;
             }
+
             let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
             if parts > 0 && request.body.right.brings_records() {
                 Parcel::expect(tx, peer, &request, parts)?;
             }
         }
+
         request.take(tx, Self { step, at, ..body })?;
         let event = match step {
             Step::Received => "right_received",

@@ -208,6 +208,7 @@ impl Parcel {
                 .map(|at| (log, at));
             self.passed = self.passed.max(part + 1);
         }
+
         self.save(tx);
         Ok(())
     }
@@ -250,6 +251,7 @@ impl Parcel {
                 .map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents))
                 .is_some());
         }
+
         let place = Place {
             tag: &peer.tag,
             request: self.request,
@@ -260,6 +262,7 @@ impl Parcel {
         let Some(Contents(items)) = opened else {
             return Ok(false);
         };
+
         let values = items
             .into_iter()
             .map(|item| (item.path, item.pseudonym, item.value));
@@ -424,6 +427,7 @@ impl EntryHandler for Part {
         if is_read && parcel.passed < parcel.parts {
             return parcel.fetch(tx, peer);
         }
+
         watch_event::of_case(
             tx,
             peer,

@@ -61,6 +61,7 @@ fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
         .end
         .as_ref()
         .is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
+
     // A company without systems drops its copies within moments, and need not be told to wait for
     // itself.
     if request.body.right != Right::Erase
@@ -69,6 +70,7 @@ fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
     {
         return Ok(false);
     }
+
     let way = if request.is_ours {
         Direction::Given
     } else {
@@ -128,6 +130,7 @@ impl Task for New {
         if peer.their_profile.kind != NodeKind::Vendor {
             return Err(Refusal::NotACompany { peer: name }.into());
         }
+
         if !Request::has_room(tx, &peer, true)? {
             return Err(Refusal::TooManyCases {
                 peer: name,
@@ -136,6 +139,7 @@ impl Task for New {
             }
             .into());
         }
+
         paths.iter().try_for_each(|path| check_path(path))?;
         let id = RequestId::random(tx.rng);
         let theirs = paths
@@ -152,6 +156,7 @@ impl Task for New {
             extended: false,
         };
         let mut request = Request::new(&peer, true, body);
+
         if right.brings_records() {
             let secret = XWingSecret::generate(tx.rng);
             tx.put(
@@ -160,11 +165,13 @@ impl Task for New {
             );
             request.answer_key = Some(AnswerKey(secret.public().to_vec()));
         }
+
         request.entry = Some((log::own(tx, &peer)?.log, request.send(tx, &peer)?));
         if request.body.has_corrections() {
             let part = corrections(tx, &peer, &paths)?;
             Parcel::pack(tx, &request, vec![part]);
         }
+
         request.begin(tx)?;
         view(tx, request)
     }
@@ -229,6 +236,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
             });
         }
     }
+
     match Contents::cut(items).as_slice() {
         [one] => Ok(one.encode()),
         _ => Err(Refusal::TooMuchToSay {}.into()),
@@ -260,6 +268,7 @@ impl Reply {
         if step == Step::Extended && !request.can_be_extended(tx.wall()) {
             return Err(Refusal::CannotExtend { id }.into());
         }
+
         let is_explained = [&explanation.ground, &explanation.text]
             .iter()
             .any(|text| !text.trim().is_empty());
@@ -290,6 +299,7 @@ impl Task for Reply {
             Err(StepError::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
             appended => drop(appended?),
         }
+
         request.take(tx, body)?;
         view(tx, request)
     }
@@ -350,6 +360,7 @@ impl Task for List {
                 }
             });
         }
+
         let Listing { items, next } = self.page.of(all, |request| request.shown.long());
         Ok(Listing {
             items: items

@@ -44,10 +44,12 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
     if is_denied || !peer.gets_values() || peer.their_profile.kind != NodeKind::Vendor {
         return Ok(None);
     }
+
     let mut restored = None;
     if incarnation::is_resumed(tx, peer)? {
         restored = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
     }
+
     let stops = |one: &Request| {
         one.is_ours
             && matches!(
@@ -60,6 +62,7 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
         .filter(stops)
         .map(|one| one.body.asked)
         .max();
+
     let doubts = [
         stopped,
         restored,
@@ -75,6 +78,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
     let Some(since) = trusted_since(tx, peer)? else {
         return Ok(Vec::new());
     };
+
     let mut given = Grant::with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
     given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
@@ -93,20 +97,24 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
                 .filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned),
         );
     }
+
     let mut precedents = Vec::new();
     for grant in given.iter().filter(|grant| grant.not_before > since) {
         if Ruled::answered(tx, peer.id, grant.ask)? {
             continue;
         }
+
         let mut selectors = Vec::new();
         for lent in &grant.selectors {
             // A column may since have gained records that the person never lent.
             let Selector::Field(path) = &lent.selector else {
                 continue;
             };
+
             let mut later = taken_back
                 .iter()
                 .filter(|taken| taken.taken_back >= Some(grant.not_before));
+
             // Each month's answer needs its own yes, since a series of them shows more than one
             // does.
             let holds = |answer| record::answers::holds_since(tx, answer, grant.not_before);
@@ -118,6 +126,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
                 selectors.push(lent.clone());
             }
         }
+
         precedents.push(Grant {
             selectors,
             ..grant.clone()
@@ -140,6 +149,7 @@ pub(super) fn terms(
     {
         return Ok(None);
     }
+
     let precedents = precedents(tx, peer)?;
     let mut selectors = Vec::new();
     let mut used = Vec::new();
@@ -158,6 +168,7 @@ pub(super) fn terms(
         };
         let is_accepted =
             |grant: &Grant| recipients::are_among(&ask.recipients, &grant.recipients, selector);
+
         match newest
             .filter(|grant| grant.mode == mode && rule.names(selector) && is_accepted(grant))
         {
@@ -169,6 +180,7 @@ pub(super) fn terms(
             None => {}
         }
     }
+
     // What the person lent under signed terms is only lent again under the same terms.
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
         Ok(hash)
@@ -181,6 +193,7 @@ pub(super) fn terms(
         Ok(_) | Err(StepError::Refused(_)) => return Ok(None),
         Err(stop) => return Err(stop.into_fault()),
     };
+
     let as_long = |grant: &&Grant| {
         grant
             .not_after

@@ -108,6 +108,7 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
             _ => before.extend(other.selectors().cloned()),
         }
     }
+
     let given = Grant::with(tx, ask.relationship)?
         .into_iter()
         .filter(Grant::is_ours);
@@ -126,6 +127,7 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
                 .cloned(),
         );
     }
+
     Ok(ask
         .selectors()
         .filter(|selector| !before.contains(selector))
@@ -155,6 +157,7 @@ impl Task for FlagsOf {
         if ask.is_ours() || ask.is_over() || is_agent {
             return Ok(Flags::default());
         }
+
         let beyond = ask
             .selectors()
             .filter(|selector| is_beyond(ask.purpose.as_str(), selector));

@@ -61,6 +61,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
         Err(StepError::Refused(_)) => None,
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
     };
+
     let lends = match &peer {
         Some(peer) if rule.lends => lendable(tx, peer, &rule)?,
         _ => Vec::new(),
@@ -70,6 +71,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
     } else {
         waiting(tx, &rule)?
     };
+
     Ok(View {
         id,
         rule,
@@ -105,6 +107,7 @@ impl Task for Add {
         if !rule.is_whole() {
             return Err(Refusal::EmptyRule {}.into());
         }
+
         for thing in &rule.things {
             let rest = ["/*/id", "/id"]
                 .get(thing.matches('/').count())
@@ -113,6 +116,7 @@ impl Task for Add {
                 .parse::<Selector>()
                 .map_err(|error| Refusal::bad_path(thing, &error))?;
         }
+
         let mut company = String::new();
         if let Some(name) = rule.peer.take() {
             let peer = Relationship::named(tx, &name)?;
@@ -125,9 +129,11 @@ impl Task for Add {
             rule.peer = Some(peer.id.long());
             company = peer.petname;
         }
+
         if let Some((id, _)) = Rule::all(tx)?.into_iter().find(|(_, other)| *other == rule) {
             return view(tx, id, rule);
         }
+
         let id = format!("{:08x}", tx.rng.next_u32());
         let fields = [
             (
@@ -140,6 +146,7 @@ impl Task for Add {
             ("purposes", rule.purposes.join(" ")),
             ("what", rule.things.join(" ")),
         ];
+
         for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
             let path = format!("rule/{id}/{field}");
             let value = Value::text(text)
@@ -183,6 +190,7 @@ impl Task for List {
                 Some(grant) if !is_seen => Grant::find(tx, peer.id, grant)?,
                 _ => None,
             };
+
             // A company cannot hide a loan by giving it back or by leaving.
             let unseen = unseen.filter(|grant| {
                 grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty()
@@ -194,6 +202,7 @@ impl Task for List {
                 unseen,
             });
         }
+
         outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
         let mut views: Vec<View> = Rule::all(tx)?
             .into_iter()

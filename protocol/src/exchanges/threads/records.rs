@@ -92,6 +92,7 @@ impl Stored {
             let own = log::own(tx, &Relationship::load(tx, self.peer)?)?.log;
             log::drop_payload(tx, self.peer.scope(own), *sequence);
         }
+
         if !tx.has_any(&Key::messages_of(self.peer))? {
             Thread {
                 awaits_answer: false,
@@ -110,6 +111,7 @@ impl Stored {
         if record::present(tx, &record.field(FieldName::known("text")))?.is_some() {
             return Ok(None);
         }
+
         let fields = self
             .fields()
             .into_iter()
@@ -122,6 +124,7 @@ impl Stored {
                     FieldView::new(record.field(name).text(), value, 1, self.message.at, source),
                 )
             });
+
         let about = about::is_companys(tx)?
             .then(|| about::word_for(tx, peer.id))
             .transpose()?;
@@ -157,9 +160,11 @@ pub(crate) fn export(
     } else {
         records()?
     };
+
     if listing.next.is_some() || kind.is_some_and(|kind| kind.as_str() != KIND) {
         return Ok(listing);
     }
+
     let mut last = cursor.and_then(|cursor| {
         let (peer, number) = cursor.split_once(':')?;
         Some((RelationshipId::whole(peer)?, number.parse::<u64>().ok()?))
@@ -175,6 +180,7 @@ pub(crate) fn export(
         if rows.is_empty() {
             return Ok(listing);
         }
+
         for (key, message) in rows {
             if listing.items.len() >= most {
                 let place = last
@@ -185,6 +191,7 @@ pub(crate) fn export(
                     ..listing
                 });
             }
+
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             last = Some((peer.id, message.number));
             listing

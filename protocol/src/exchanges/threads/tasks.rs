@@ -228,6 +228,7 @@ impl Task for List {
         };
         let is_company = about::is_companys(tx)?;
         let mut views = Vec::new();
+
         for (key, _) in tx.scan_raw(&prefix, after.as_ref(), self.page.limit.saturating_add(1))? {
             let id = RelationshipId::from_bytes(key.last_id());
             let peer = Relationship::load(tx, id)?.petname;
@@ -239,6 +240,7 @@ impl Task for List {
                 listed,
                 ..
             } = thread;
+
             views.extend(listed.map(|(_, at)| ThreadView {
                 id,
                 peer,

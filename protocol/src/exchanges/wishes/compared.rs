@@ -93,6 +93,7 @@ impl OfferView {
         let offer = signed.offer.clone();
         let origin = Origin::Market { seller, markets };
         let takes_terms = terms.is_some_and(|terms| takes_terms(&offer, terms));
+
         Self {
             id: signed.id(),
             takes_terms,
@@ -121,6 +122,7 @@ pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> 
         domain: seller.domain,
         key: seller.key,
     };
+
     Held {
         id: first_half(hash).into(),
         offer,
@@ -147,6 +149,7 @@ pub(super) fn from_peer(relationship: RelationshipId, offered: Offered) -> Held 
         takes_wish_terms,
         offer,
     } = offered;
+
     Held {
         id: shown,
         offer,
@@ -259,6 +262,7 @@ impl Held {
         else {
             return Ok(self.domain().is_some() && takes_terms(&self.offer, terms));
         };
+
         let copies = PeerWish::copies(tx, wish.map_or(&[][..], |wish| &wish.copies))?;
         let were_sent = |copy: &PeerWish| {
             copy.relationship == relationship && are_same(&copy.terms, &terms.clauses)
@@ -307,6 +311,7 @@ pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
                 .map(|quote| (copy.relationship, quote)),
         );
     }
+
     sent.retain(|(_, one)| !one.offer.is_postdated(tx.wall()));
     let mut all = Vec::new();
     let blocked = blocked(tx)?;
@@ -384,6 +389,7 @@ impl Task for AddOffer {
         if !offer.is_within_limits() || from.trim().is_empty() {
             return Err(Refusal::BadOffer {}.into());
         }
+
         let mut typed = wish.offers(tx)?;
         typed.retain(|held| held.domain().is_none());
         if typed.len() >= TYPED_MAX {
@@ -392,6 +398,7 @@ impl Task for AddOffer {
             }
             .into());
         }
+
         if is_current {
             for mut held in typed {
                 if let Source::Typed {
@@ -404,6 +411,7 @@ impl Task for AddOffer {
                 }
             }
         }
+
         let id = OfferId::random(tx.rng);
         wish.keep(
             tx,
@@ -438,6 +446,7 @@ impl Task for RemoveOffer {
                 fitting.push(key);
             }
         }
+
         match &fitting[..] {
             [] => Err(Refusal::NoSuchOffer { id: self.0 }.into()),
             [key] => {
@@ -490,6 +499,7 @@ impl Task for Blocked {
         let (Self::Add(name) | Self::Remove(name)) = &self else {
             return Ok(list);
         };
+
         let domain = read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;
         list.retain(|one| *one != domain);
         if matches!(self, Self::Add(_)) {
@@ -502,6 +512,7 @@ impl Task for Blocked {
             list.push(domain);
             list.sort();
         }
+
         tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
         // A choice that waits for this seller ends.
         for wish in WishRow::all(tx)?.iter().filter(|wish| wish.is_waiting()) {

@@ -123,6 +123,7 @@ pub(crate) fn choose(
             ..
         },
     ) = plan(tx, choice)?;
+
     for path in &lends {
         let selector = Selector::Field(path.clone());
         if !is_named && selector.is_delicate() {
@@ -135,6 +136,7 @@ pub(crate) fn choose(
         check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
         check_lendable(tx, None, &selector)?;
     }
+
     let at = tx.wall();
     let state = DealState::AwaitsSeller;
     let clauses = terms.clauses;
@@ -220,6 +222,7 @@ impl Deal {
         if self.offer.is_blocked(tx, &compared::blocked(tx)?)? {
             return Ok(Some(Failure::Cancelled));
         }
+
         // One yes makes one relationship at most, and none if the user was told that it exists
         // already.
         let invitee = self
@@ -228,6 +231,7 @@ impl Deal {
         if invitee.is_none() && !self.route.theirs.is_empty() || self.seller(tx)?.is_some() {
             return Ok(None);
         }
+
         let is_unproven = invitee.is_some_and(|peer| !self.offer.is_of(&peer));
         Ok(Some(if is_unproven {
             Failure::Unproven
@@ -261,6 +265,7 @@ impl Deal {
             }
             .into());
         };
+
         if let Some(invited) = &self.invited {
             let (is_open, invitee) = by_offer::progress(tx, invited.id)?;
             // Whoever uses up one invitation after another must not spend our allowance at the
@@ -274,11 +279,13 @@ impl Deal {
                     pause
                 }),
             };
+
             if (invited.at..renewal).contains(&tx.wall()) {
                 return Ok(renewal);
             }
             self.wasted = self.wasted.saturating_add(u8::from(!is_open));
         }
+
         let (id, invitation) =
             means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
         let sealed = Choice {
@@ -288,6 +295,7 @@ impl Deal {
         .seal(&inbox, tx.rng);
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);
+
         self.invited = Some(Invited {
             id,
             at: tx.wall(),
@@ -316,12 +324,14 @@ impl Deal {
                 propose: false,
             }
             .run(tx)?;
+
             if !are_same(&choice.mine.clauses, &self.clauses) {
                 return Err(Refusal::NoSuchTerms {
                     name: self.terms.clone(),
                 }
                 .into());
             }
+
             match choice.standing {
                 Standing::BuiltIn => return Ok(Some(agreement::built_in())),
                 Standing::Proposed(known) if known.body.state() != State::Declined => *known,
@@ -364,6 +374,7 @@ impl Deal {
         let Some(agreement) = self.agreement(tx, peer)? else {
             return Ok(None);
         };
+
         let offer = &self.offer.offer;
         let agreement = Some(agreement);
         let until = Some(self.lends_until());
@@ -399,11 +410,13 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepR
     let Some(deal) = wish.deal.as_mut() else {
         return Ok(());
     };
+
     let Some(peer) = deal.seller(tx)? else {
         let again = deal.invite(tx, means, wish.id)?;
         wish.wake_at(tx, again);
         return Ok(());
     };
+
     deal.cancel_invitation(tx);
     deal.route = Route::default();
     match peer.state {
@@ -415,6 +428,7 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepR
     if deal.peer.replace(peer.id).is_none() {
         log::append(tx, &peer, &deal.entry(true), None)?;
     }
+
     if let Some(grants) = deal.lend(tx, means, &peer)? {
         deal.state = DealState::Lent(grants);
         watch_event::of_case(tx, &peer, "choice_lent", wish.id);
@@ -429,6 +443,7 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Step
     let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else {
         return Ok(());
     };
+
     deal.state = DealState::Failed(why);
     deal.cancel_invitation(tx);
     let told = Relationship::find_optional(tx, deal.peer)?;
@@ -449,11 +464,13 @@ pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Ste
     let Some(mut wish) = WishRow::find(tx, id)? else {
         return Ok(());
     };
+
     let waiting = wish.deal.as_ref().filter(|deal| deal.state.is_waiting());
     if let Some(why) = waiting.map(|deal| deal.lapse(tx)).transpose()?.flatten() {
         give_up(tx, &mut wish, why)?;
         wish.save(tx);
     }
+
     if wish.is_waiting() {
         let before = Zeroizing::new(wish.encode());
         match tx.attempt(|tx| advance(tx, means, &mut wish)) {
@@ -476,6 +493,7 @@ pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Ste
             Err(stop) => return Err(stop),
         }
     }
+
     match wish.ended {
         None if wish.until <= tx.wall() => {
             watch_event::at_home(tx, "intent_changed", id);

@@ -35,6 +35,7 @@ pub(crate) fn add_to_export(
     if kind.is_some_and(|kind| kind.as_str() != KIND) || page.next.is_some() && !has_copies {
         return Ok(());
     }
+
     for wish in WishRow::all(tx)? {
         let exported = exported(tx, &wish)?;
         page.items.retain(|item| item.record != exported.record);
@@ -53,6 +54,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     for (peer, _) in &wish.copies {
         sent_to.extend(Relationship::find(tx, *peer)?.map(|peer| Scalar::Text(peer.petname)));
     }
+
     // What the user told a company by name is kept only while that copy is open.
     let copies = PeerWish::copies(tx, &wish.copies)?;
     let needs = || {
@@ -69,6 +71,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     let told = needs()
         .flat_map(|need| &need.tells)
         .map(|(answer, value)| format!("{}: {value}", answer.path()));
+
     let fields = [
         ("item", Some(Value::text(&wish.text))),
         ("description", list(said.collect())),
@@ -102,6 +105,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
                 .map(|deal| Value::text(&deal.offer.offer.name)),
         ),
     ];
+
     let view = |(name, value): (&'static str, Option<Value>)| {
         let name = FieldName::known(name);
         let source = SOURCE_TYPED.to_owned();
@@ -110,6 +114,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
             FieldView::new(record.field(name).text(), value?, 1, wish.added, source),
         ))
     };
+
     Ok(ExportedRecord::new(
         record.clone(),
         fields.into_iter().filter_map(view).collect(),

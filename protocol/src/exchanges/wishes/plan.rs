@@ -66,6 +66,7 @@ pub(super) fn plan(
     if !offer.purpose.is_known() {
         return Err(Refusal::OfferPurposeUnknown { id }.into());
     }
+
     if let Some(other) = only
         .iter()
         .flatten()
@@ -76,6 +77,7 @@ pub(super) fn plan(
         }
         .into());
     }
+
     let mut lends = offer.asks.clone();
     lends.retain(|path| only.as_ref().is_none_or(|only| only.contains(path)));
     let mut terms = terms_for(tx, named.as_deref(), &offer.purpose)?;
@@ -87,6 +89,7 @@ pub(super) fn plan(
         }
         .into());
     }
+
     let seller = held.seller(tx)?;
     if let Some(peer) = seller.as_ref()
         && named.is_none()
@@ -105,6 +108,7 @@ pub(super) fn plan(
         .run(tx)?
         .mine;
     }
+
     let route = route(tx, &held, seller.as_ref(), &shunned)?;
     Ok((
         wish,
@@ -147,6 +151,7 @@ fn route(
     let Source::Market { inbox, .. } = &held.source else {
         return Ok(Route::default());
     };
+
     let best = |all: Vec<MarketUrl>| {
         let others = Vec::from_iter(
             all.iter()
@@ -155,6 +160,7 @@ fn route(
         );
         if others.is_empty() { all } else { others }
     };
+
     let ours = best(
         markets::ours(tx)?
             .into_iter()
@@ -164,6 +170,7 @@ fn route(
     if ours.is_empty() {
         return Err(Refusal::NoMarketToUse {}.into());
     }
+
     Ok(Route {
         ours,
         theirs: best(inbox.boxes.iter().map(|one| one.market.clone()).collect()),

@@ -51,6 +51,7 @@ impl Task for Publish {
         if ours.is_empty() {
             return Err(Refusal::NoMarketToUse {}.into());
         }
+
         let need = wish.need(tx.wall(), self.tells, &self.says)?;
         if let Some(earlier) = wish.published.as_ref()
             && wish.publication.is_some()
@@ -65,6 +66,7 @@ impl Task for Publish {
                 .into())
             };
         }
+
         let receiver = XWingSecret::generate(tx.rng);
         let seed = SecretKey::random(tx.rng);
         let address = |url: &MarketUrl| BoxAddress {
@@ -76,6 +78,7 @@ impl Task for Publish {
             receiver: receiver.public().to_vec(),
             boxes,
         };
+
         let row = |one: markets::Market| BoxRow {
             market: one.url,
             proxy: one.proxy,
@@ -221,6 +224,7 @@ impl Task for Report {
         let Some(mut wish) = WishRow::find(tx, *id)? else {
             return Ok(());
         };
+
         let boxes = wish
             .publication
             .as_mut()
@@ -243,6 +247,7 @@ impl Task for Report {
             }
             (_, None) => {}
         }
+
         wish.publication
             .take_if(|publication| publication.boxes.is_empty());
         wish.save(tx);
@@ -276,6 +281,7 @@ impl Task for TakeQuotes {
         let Some(publication) = &wish.publication else {
             return Ok(0);
         };
+
         let hash = Post::hash(&publication.post);
         let blocked = compared::blocked(tx)?;
         let mut kept = wish.offers(tx)?;
@@ -288,10 +294,12 @@ impl Task for TakeQuotes {
                     .is_some_and(|one| !Blocked::covers(&blocked, one))
         };
         let is_from_here = |held: &Held| matches!(&held.source, Source::Market { quoted_at: Some(at), .. } if *at == self.market);
+
         for bytes in &self.posts {
             let Ok(Post::Quote(quote)) = Post::read(bytes) else {
                 continue;
             };
+
             // Only a market has checked the domain, so a forger's key must not use up the places of
             // the real one.
             let is_sellers = |held: &&Held| {
@@ -309,6 +317,7 @@ impl Task for TakeQuotes {
             else {
                 continue;
             };
+
             let held = from_market(signed, Some(self.market.clone()));
             let is_good = held.offer.category == wish.category
                 && counts(&held)
@@ -316,6 +325,7 @@ impl Task for TakeQuotes {
             if !is_good || kept.iter().any(|known| known.id == held.id) {
                 continue;
             }
+
             if kept.iter().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
                 && let Some(spare) = kept
                     .iter()
@@ -323,11 +333,13 @@ impl Task for TakeQuotes {
             {
                 tx.delete(&wish.offers_key().and(kept.swap_remove(spare).id.as_bytes()));
             }
+
             wish.keep(tx, &held);
             watch_event::at_home(tx, "offer_quoted", wish.id);
             kept.push(held);
             new += 1;
         }
+
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
         let mut boxes = wish
             .publication

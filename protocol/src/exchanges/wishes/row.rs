@@ -238,6 +238,7 @@ impl WishRow {
         if wish.is_waiting() {
             return Err(Refusal::ChoiceWaits { id }.into());
         }
+
         if wish.is_open(tx.wall()) {
             Ok(wish)
         } else {
@@ -330,6 +331,7 @@ impl WishRow {
             .before(Duration::from_millis(1))
             .min(now.after(WISH_LIFETIME_MAX));
         let last_day = u16::try_from(last.day()).map_err(|_| Refusal::BadWishEnd {})?;
+
         let need = Need {
             category: self.category,
             area,

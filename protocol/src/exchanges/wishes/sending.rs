@@ -79,6 +79,7 @@ impl Task for SendTo {
         if !peer.gets_values() {
             return Err(Refusal::PeerPaused { peer: peer.petname }.into());
         }
+
         let need = wish.need(tx.wall(), self.tells, &self.says)?;
         if let Some(copy) = PeerWish::copies(tx, &wish.copies)?
             .iter()
@@ -94,6 +95,7 @@ impl Task for SendTo {
                 .into())
             };
         }
+
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
         let terms = terms_for(tx, wish.terms.as_deref(), &purpose)?;
         let id = PeerWish::send(tx, &peer, need, terms.clauses)?;
@@ -164,6 +166,7 @@ impl Task for Follows {
                 offers,
             });
         }
+
         all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)
     }

@@ -100,6 +100,7 @@ impl Sessions {
             id: SessionId(session),
             link,
         };
+
         let hello = Hello {
             relationship: relationship.id,
             link,
@@ -165,12 +166,14 @@ impl Sessions {
         if self.live.contains_key(&session) {
             return None;
         }
+
         if !is_pending && !self.is_live(relationship.id) && !self.has_place(tx.now.running) {
             tx.note(Note::Reached(Limit::Sessions, None));
             if !self.admits_all {
                 return None;
             }
         }
+
         let prologue = prologue(
             set.my_route,
             set.their_route,
@@ -187,6 +190,7 @@ impl Sessions {
             tx.rng,
         )
         .ok()?;
+
         self.insert(
             session,
             (relationship.id, set.generation, is_pending),
@@ -225,6 +229,7 @@ impl Sessions {
                 session.renewed,
             )
         };
+
         if counted().count() >= most
             && let Some(least_used) = counted().min_by_key(use_of).map(|(id, _)| *id)
         {
@@ -255,6 +260,7 @@ impl Sessions {
         if is_pending {
             self.make_room(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
         }
+
         self.make_room(SESSIONS_MAX, |_| true, running);
         // A peer can't keep its place for longer by greeting again.
         let since = self
@@ -335,6 +341,7 @@ mod tests {
             &mut rng,
         )
         .unwrap();
+
         let id = SessionRef {
             id: SessionId([nth; 16]),
             link: Link(number as u64),
@@ -350,9 +357,11 @@ mod tests {
         (0..customers).for_each(|number| greet(&mut sessions, (number, 0), false, Duration::ZERO));
         (1_000..1_200).for_each(|number| greet(&mut sessions, (number, 0), true, PLACE_KEPT));
         assert!((0..customers).all(|number| sessions.is_live(peer(number))));
+
         for (number, nth) in (0..10).flat_map(|number| (1..8).map(move |nth| (number, nth))) {
             greet(&mut sessions, (number, nth), false, PLACE_KEPT * 2);
         }
+
         let left = (0..customers)
             .filter(|number| sessions.is_live(peer(*number)))
             .count();

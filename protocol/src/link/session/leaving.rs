@@ -58,6 +58,7 @@ impl Sessions {
         if self.live.len() <= SESSIONS_KEPT && links <= SESSIONS_MAX {
             return 0;
         }
+
         let staying = self.live.values().filter(|session| session.stays()).count();
         let ending = self
             .live
@@ -102,6 +103,7 @@ impl Sessions {
             else {
                 continue;
             };
+
             let guest = match session.leaving.guest {
                 Some((at, guest)) if at == session.renewed => guest,
                 _ => {
@@ -120,6 +122,7 @@ impl Sessions {
                 (is_idle && guest != Guest::Pairing).then_some((*id, *peer)),
             ));
         }
+
         all.sort_by_key(|(rank, _)| *rank);
         let first = all.into_iter().take(surplus);
         Ok(first
@@ -145,6 +148,7 @@ impl Sessions {
             session
                 .keys
                 .seal_message(counter, MessageKind::Request, &dismissal.to_bytes(), tx.rng);
+
         Some(
             SessionRequest::Sealed {
                 session: id.id,

@@ -63,6 +63,7 @@ impl Task for Gather {
         if request.is_ours || request.is_over() {
             return Ok(Clues::default());
         }
+
         let peer = Relationship::load(tx, request.relationship)?;
         let chosen = Chosen::of(tx, peer.id)?;
         let clues = takes_records(request.body.right)
@@ -109,6 +110,7 @@ fn gather(
             number,
         ));
     }
+
     all.extend(chosen.name.iter().map(|name| clue(false, Sort::Name, name)));
     // What the customer had corrected stands in the company's record, and is still only their word.
     let corrections = Request::with(tx, peer.id)?
@@ -124,12 +126,14 @@ fn gather(
     {
         all.extend(of_card(card, |field| corrected.contains(field)));
     }
+
     for (_, copies) in holdings::lent(tx, peer)? {
         let cards = copies
             .iter()
             .filter(|one| one.record.to_string() == "contact/me");
         all.extend(cards.flat_map(|card| of_card(card, |_| true)));
     }
+
     for word in request
         .body
         .text
@@ -142,6 +146,7 @@ fn gather(
             all.push(clue(true, Sort::Number, word));
         }
     }
+
     all.retain(|one| (1..=CLUE_MAX_BYTES).contains(&one.text.len()));
     all.sort();
     all.dedup();
@@ -180,12 +185,14 @@ fn of_card(card: &Holding, is_hers: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
             }
             _ => continue,
         };
+
         clues.push(Clue {
             is_own_word,
             sort,
             text,
         });
     }
+
     clues.push(split);
     clues
 }

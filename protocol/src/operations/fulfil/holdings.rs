@@ -113,6 +113,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
                     .map(|one| (field.name.clone(), one.value)),
             );
         }
+
         all.push(Holding {
             record: RecordPath {
                 kind: row.kind,
@@ -121,6 +122,7 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
             fields,
         });
     }
+
     all.sort_by(|one, other| one.record.cmp(&other.record));
     Ok(all)
 }
@@ -149,6 +151,7 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, 
         if grant.direction != Direction::Held || grant.mode == Mode::Give {
             continue;
         }
+
         let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
         for place in grant.live_selectors() {
             let selector = grant.selector(place);
@@ -168,6 +171,7 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, 
                 }
             }
         }
+
         loans.push((
             grant,
             records
@@ -269,6 +273,7 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> 
         ),
         (FieldName::known("addresses"), Value::List(addresses)),
     ];
+
     let mut all = vec![Holding {
         record: made(COMPANY_LOG, "who"),
         fields,
@@ -282,6 +287,7 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> 
         },
     )?
     .items;
+
     for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
         let lines = some.iter().map(|entry| {
             let line = format!(

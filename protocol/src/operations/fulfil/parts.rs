@@ -133,6 +133,7 @@ impl Parts {
                 parts.waiting_for.push(name);
                 continue;
             };
+
             // A record that a later page repeats counts once.
             let mut records = BTreeMap::new();
             for page in (1..).take(row.pages.len()) {
@@ -144,6 +145,7 @@ impl Parts {
                     .0,
                 );
             }
+
             let records = records
                 .into_iter()
                 .map(|(record, fields)| Holding { record, fields })
@@ -198,6 +200,7 @@ impl Task for ListOpen {
         let systems = System::all(tx)?;
         let mut all = Request::all_open(tx)?;
         let mut items = Vec::new();
+
         // The cursor is the place in the order, so that it stays good when its own request ends.
         let place = |request: &Request| place(request.answer_due(), &request.shown.long());
         all.retain(|request| {
@@ -210,6 +213,7 @@ impl Task for ListOpen {
         });
         all.sort_by_cached_key(place);
         let mut last = None;
+
         for request in all {
             if is_in_doubt(tx, &Relationship::load(tx, request.relationship)?)? {
                 continue;
@@ -217,6 +221,7 @@ impl Task for ListOpen {
             if items.len() == self.0.limit {
                 return Ok(Listing { items, next: last });
             }
+
             last = Some(place(&request));
             items.push(OpenRequest {
                 request: request.shown,
@@ -290,6 +295,7 @@ impl PutPart {
         if !self.records.is_empty() && !request.body.right.brings_records() {
             return Err(Refusal::PartTakesNoRecords {});
         }
+
         let mut seen = BTreeSet::new();
         for (record, fields) in &self.records {
             if !seen.insert(record) {
@@ -308,6 +314,7 @@ impl PutPart {
                     .map_err(|error| Refusal::bad_value(&path(), &error))?;
             }
         }
+
         for one in &self.kept {
             if one.ground.trim().is_empty() || one.until.is_some_and(|until| until <= now) {
                 return Err(Refusal::PartKeepsBadly {
@@ -327,6 +334,7 @@ impl Task for PutPart {
         if !System::named(tx, &self.system)?.answers_rights {
             return Err(Refusal::OwesNoPart { name: self.system }.into());
         }
+
         let request = self.find(tx)?;
         self.erased.retain(|(_, records)| *records > 0);
         self.kept.retain(|one| one.records > 0);
@@ -336,6 +344,7 @@ impl Task for PutPart {
             request.relationship,
             crate::model::audit::Deed::Answered,
         );
+
         let Self {
             system,
             page,
@@ -351,6 +360,7 @@ impl Task for PutPart {
             _ => PartRow::default(),
         };
         let next = row.pages.len() as u64 + 1;
+
         if !(1..=next).contains(&page.into()) {
             return Err(Refusal::PartPageOutOfOrder {
                 page: page.into(),
@@ -358,6 +368,7 @@ impl Task for PutPart {
             }
             .into());
         }
+
         let columns = records
             .iter()
             .flat_map(|(record, fields)| fields.iter().map(|one| (&record.kind, &one.0)));
@@ -376,6 +387,7 @@ impl Task for PutPart {
         if !fits || page + u32::from(more) > PAGES_MAX || !row.is_within_limits() {
             return Err(Refusal::PartTooLarge {}.into());
         }
+
         let from = key(tx, &request, &system, page);
         let last = key(tx, &request, &system, PAGES_MAX);
         let all = Key::system_parts_of(request.relationship, request.body.request.into());

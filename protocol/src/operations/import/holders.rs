@@ -69,6 +69,7 @@ impl Holders {
         let reads = |(peer, selector): &&(RelationshipId, Selector)| {
             selector.covers(path) && concerned(*peer, selector)
         };
+
         let mut peers: BTreeSet<RelationshipId> = live
             .iter()
             .filter(reads)
@@ -82,6 +83,7 @@ impl Holders {
                 .take(most),
         );
         let mut names = Vec::new();
+
         for peer in peers.into_iter().take(most) {
             let relationship = Relationship::load(tx, peer)?;
             // A frozen or closed peer gets no values.

@@ -80,12 +80,14 @@ impl Marks {
             });
             kept.push(if within.is_empty() { whole } else { mark(text) });
         }
+
         for text in &identity.likely {
             match text.strip_prefix(Identity::FORMER) {
                 Some(text) => former.push(mark(text)),
                 None => kept.push(mark(text)),
             }
         }
+
         Self {
             given,
             kept,
@@ -163,6 +165,7 @@ impl Who {
         if is_other_payment || (around.is_taken)(tag) {
             return Ok(None);
         }
+
         Ok(Some(Self {
             record: item.record.clone(),
             tag,
@@ -285,6 +288,7 @@ impl Who {
                     }
                 }
             }
+
             common.retain(|(record, _)| !other_people.contains(record));
             // On a tie, the record that was known first wins.
             common.sort_by_key(|(_, count)| Reverse(*count));
@@ -331,6 +335,7 @@ impl Who {
             if path == *around.me || (!is_path && (around.is_taken)(tag)) {
                 continue;
             }
+
             let mut who = found(tag, false)?;
             who.record = path;
             let is_it = match &who.row {
@@ -346,6 +351,7 @@ impl Who {
                         && could_be(tx, row, item)?
                 }
             };
+
             if is_it {
                 return Ok(who);
             }
@@ -445,6 +451,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
         // Ids of this kind come from the record's content, so an equal id is a match.
         return Ok(true);
     };
+
     let path = row.path();
     let sort = item.identity.given.as_deref().map(sort_of);
     let is_contact = row.kind.as_str() == "contact";
@@ -460,6 +467,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
         if !is_identifier && !tells {
             continue;
         }
+
         let value = load(tx, &path.field(field.name.clone()), field)?;
         if is_identifier
             && item
@@ -469,6 +477,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
         {
             return Ok(false);
         }
+
         let same = |(name, other): &(_, Value)| {
             Place::of(&row.kind, name).thing() == thing.thing() && *other == value
         };
@@ -484,6 +493,7 @@ fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<Re
     if number == 1 {
         return Ok(proposed.clone());
     }
+
     let whole = proposed.id.as_str();
     let mut base = whole;
     if let Some((name, count)) = whole.rsplit_once('-')
@@ -500,6 +510,7 @@ fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<Re
     {
         base = name;
     }
+
     let digits = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), whole)[..6]);
     let text = if number <= NUMBERS_MAX {
         format!("{base}-{number}")

@@ -41,6 +41,7 @@ pub(super) fn is_another_than(
     if row.kind.as_str() != PAYMENT {
         return Ok(false);
     }
+
     let both = |name: &str| -> StoreResult<Option<[Value; 2]>> {
         let stored = row
             .fields
@@ -53,21 +54,25 @@ pub(super) fn is_another_than(
         let Some((_, brought)) = brought else {
             return Ok(None);
         };
+
         Ok(Some([
             load(tx, &row.path().field(stored.name.clone()), stored)?,
             brought.clone(),
         ]))
     };
+
     let days = both("date")?
         .and_then(|dates| days_apart(&dates))
         .unwrap_or(0);
     if days > BOOKED_WITHIN {
         return Ok(true);
     }
+
     let amounts_differ = both("amount")?.is_some_and(|[stored, brought]| stored != brought);
     if days == 0 && !amounts_differ {
         return Ok(false);
     }
+
     let texts = TEXTS
         .iter()
         .find_map(|name| both(name).transpose())
@@ -76,6 +81,7 @@ pub(super) fn is_another_than(
         .map(|texts| texts.map(|text| text.to_string().to_lowercase()))
         .unwrap_or_default();
     let is_other_name = !is_within(&stored, &brought) && !is_within(&brought, &stored);
+
     // The first payment of the next download may have the same amount, at the same shop or at
     // another.
     let is_counted = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);

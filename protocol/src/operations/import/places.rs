@@ -92,6 +92,7 @@ impl Place {
                 number: 1,
             };
         }
+
         let (base, number, _) = parts(name.as_str());
         let together = TOGETHER.iter().find(|(_, others)| others.contains(&base));
         Self {
@@ -137,6 +138,7 @@ pub(super) fn arrange(
         };
         return Ok(fields.into_iter().map(alone).collect());
     }
+
     let mut slots: Vec<Slot> = Vec::new();
     let mut known: BTreeMap<Place, usize> = BTreeMap::new();
     for (name, value) in fields {
@@ -150,6 +152,7 @@ pub(super) fn arrange(
         });
         slots[at].fields.push((name, value));
     }
+
     let mut things: BTreeMap<String, Vec<Slot>> = BTreeMap::new();
     for slot in slots {
         things
@@ -157,11 +160,13 @@ pub(super) fn arrange(
             .or_default()
             .push(slot);
     }
+
     let mut there: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for name in former.names() {
         let place = Place::of(kind, name);
         there.entry(place.thing).or_default().insert(place.number);
     }
+
     let mut arranged = Vec::new();
     for (thing, slots) in things {
         let there = there.remove(&thing).unwrap_or_default();

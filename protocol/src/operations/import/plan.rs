@@ -105,6 +105,7 @@ impl Task for Tagging {
                 .transpose()?;
             let marks = Marks::of(tx, &item.record.kind, &item.identity, said);
             let index = number(plan.items.len());
+
             let mark = |is_kept| {
                 move |tag| Mark {
                     tag,
@@ -113,6 +114,7 @@ impl Task for Tagging {
                     is_stored: false,
                 }
             };
+
             plan.marks
                 .extend(marks.kept.iter().copied().map(mark(true)));
             plan.marks
@@ -123,6 +125,7 @@ impl Task for Tagging {
                 kind,
                 tag: tx.record_tag(&item.record),
             };
+
             // An item with only former keys is not known by its path, and leaves no mark by which
             // it would be.
             let has_no_mark = marks.kept.is_empty() && !item.identity.likely.is_empty();
@@ -166,6 +169,7 @@ impl Plan {
             let Settled { kind, tag } = items[*index as usize].record;
             (u64::from_be_bytes(kind), u128::from_be_bytes(tag), *index)
         });
+
         for pair in order.windows(2) {
             let [one, other] = [pair[0] as usize, pair[1] as usize];
             if items[one].record == items[other].record {
@@ -173,6 +177,7 @@ impl Plan {
                 items[other].is_open = true;
             }
         }
+
         marks.sort_unstable_by_key(|mark| u128::from_be_bytes(mark.tag));
         for same in marks.chunk_by(|one, other| one.tag == other.tag) {
             // One item would find what another stores.
@@ -269,6 +274,7 @@ impl Task for Plan {
             Stage::Ready => return Ok(self),
         };
         let end = count.min(self.next + most);
+
         for place in self.next..end {
             match self.stage {
                 Stage::FindingRecords => self.find_record(tx, place)?,
@@ -276,6 +282,7 @@ impl Task for Plan {
                 Stage::StoringMarks | Stage::Ready => self.store_mark(tx, place)?,
             }
         }
+
         (self.stage, self.next) = if end == count {
             (following, 0)
         } else {

@@ -40,6 +40,7 @@ fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
             &format!("TEL;TYPE=T{}", &phone[..1]),
         ));
     }
+
     let id = name.to_lowercase().replace(' ', "-");
     let mut item = ImportItem::new(format!("contact/{id}").parse().unwrap(), fields);
     item.identity = Identity {
@@ -158,6 +159,7 @@ fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
         mode,
         terms: None,
     };
+
     ours.does(command::Grant {
         lending,
         lease: None,
@@ -183,9 +185,11 @@ fn records(ours: &mut Ours) -> Vec<String> {
             after: None,
         },
     };
+
     let Some(list) = ours.does(all).unwrap() else {
         panic!("a listing")
     };
+
     let counted = ours.sees(|tx| (record::counts(tx).unwrap(), record::recount(tx).unwrap()));
     assert_eq!(counted.0, counted.1);
     let mut ids: Vec<_> = list.items.into_iter().map(|record| record.id).collect();
@@ -246,6 +250,7 @@ fn two_of_one_name_keep_their_numbers_whatever_their_order() {
         0,
         0,
     );
+
     did(
         &imports(
             &mut ours,
@@ -329,6 +334,7 @@ fn a_number_keeps_its_field_as_long_as_it_is_in_the_card() {
         1,
         0,
     );
+
     for (field, number) in [("phone", "111"), ("phone_2", "222"), ("phone_3", "333")] {
         assert_eq!(
             value(&mut ours, &format!("contact/karin-moe/{field}")),
@@ -366,6 +372,7 @@ fn a_city_never_stands_beside_the_street_of_another_address() {
             "Rhône",
         )
     };
+
     let work = |item, number: &str| {
         with(
             with(item, &format!("street{number}"), "1 quai"),
@@ -380,6 +387,7 @@ fn a_city_never_stands_beside_the_street_of_another_address() {
         0,
         1,
     );
+
     // The home address is removed, and another address is added.
     let new = with(
         with(card("a", "Ana", &[]), "street_2", "3 cours"),
@@ -410,6 +418,7 @@ fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
     assert_eq!(value(&mut ours, "contact/mira-olsen/name"), "Mira Berg");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone"), "");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone_2"), "222");
+
     let past = view::History {
         path: "contact/mira-olsen/phone".parse().unwrap(),
         page: Page {
@@ -421,6 +430,7 @@ fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
         panic!("versions")
     };
     assert_eq!(past.items[0].value, Value::text("111"));
+
     removes(&mut ours, "contact/mira-olsen");
     assert!(
         ours.sees(|tx| tx.scan_raw(
@@ -445,6 +455,7 @@ fn what_was_typed_stays_until_the_file_brings_something_new() {
         1,
     );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
+
     did(
         &imports(&mut ours, vec![card("a", "Ana", &["112"])]),
         0,
@@ -452,6 +463,7 @@ fn what_was_typed_stays_until_the_file_brings_something_new() {
         0,
     );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
+
     // The file catches up with the typed value, and then the person types another one.
     sets(&mut ours, "contact/ana/phone", "113");
     did(
@@ -482,10 +494,12 @@ fn what_was_removed_stays_removed_until_the_file_brings_something_new() {
         1,
     );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "");
+
     removes(&mut ours, "contact/ana");
     let again = imports(&mut ours, vec![card("a", "Ana", &["111", "222"])]);
     did(&again, 0, 0, 1);
     assert_eq!((again.stay_removed, records(&mut ours).len()), (1, 0));
+
     did(
         &imports(&mut ours, vec![card("a", "Ana", &["111", "333"])]),
         1,
@@ -514,6 +528,7 @@ fn ones_own_card_is_written_only_where_the_person_says_so() {
     did(&imports(&mut ours, unmarked()), 1, 0, 0);
     did(&imports(&mut ours, unmarked()), 0, 0, 1);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0611");
+
     let page = || ImportPage {
         items: vec![card("ana", "Ana", &["0622"])],
         is_me: true,
@@ -521,6 +536,7 @@ fn ones_own_card_is_written_only_where_the_person_says_so() {
     };
     did(&takes(&mut ours, page()), 0, 1, 0);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
+
     did(&takes(&mut ours, page()), 0, 0, 1);
     // The same card in a whole address book is an ordinary contact.
     did(
@@ -543,6 +559,7 @@ fn a_person_who_was_typed_in_is_found_by_a_number_and_never_by_the_name() {
         0,
     );
     sets(&mut ours, "contact/ana/phone", "02");
+
     did(
         &imports(&mut ours, vec![card("b", "Ana", &["01", "02"])]),
         0,
@@ -564,6 +581,7 @@ fn what_somebody_has_waits_for_a_yes_and_the_rest_comes_in() {
                 card("b", "Bo", &["5"]),
             ]
         };
+
         for _ in 0..2 {
             let view = imports(&mut ours, newer());
             let path = "contact/ana/phone".to_owned();
@@ -574,6 +592,7 @@ fn what_somebody_has_waits_for_a_yes_and_the_rest_comes_in() {
             assert_eq!(value(&mut ours, "contact/ana/phone"), "111");
             assert_eq!(value(&mut ours, "contact/ana/note"), "moved");
         }
+
         did(&agrees(&mut ours, newer()), 0, 1, 1);
         assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
         // Removing a value from the card is a change too.
@@ -676,6 +695,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
         );
         ours.late += std::time::Duration::from_secs(60);
     }
+
     let mut listed = Vec::new();
     let mut after = None;
     loop {
@@ -701,6 +721,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
         (listed[2].new, listed[0].changed, &listed[0].sources[0][..]),
         (1, 1, "import:contacts.vcf")
     );
+
     for (id, left) in ids.iter().rev().zip(["112", "111", ""]) {
         undoes(&mut ours, &id.long(), Consent::Missing).unwrap();
         assert_eq!(value(&mut ours, "contact/ana/phone"), left);
@@ -717,6 +738,7 @@ fn rows_about_two_customers_are_never_exchanged() {
         })
         .unwrap();
     }
+
     let row = |id: &str, about: &str| {
         let mut item = ImportItem::new(
             format!("transaction/{id}").parse().unwrap(),
@@ -726,6 +748,7 @@ fn rows_about_two_customers_are_never_exchanged() {
         item.about = Some(about.to_owned());
         item
     };
+
     let take = |ours: &mut Ours, items| {
         takes(
             ours,
@@ -735,6 +758,7 @@ fn rows_about_two_customers_are_never_exchanged() {
             },
         )
     };
+
     let named = |view: ImportedView| {
         view.brought
             .into_iter()
@@ -749,6 +773,7 @@ fn rows_about_two_customers_are_never_exchanged() {
         named(take(&mut ours, vec![row("x", "bo")])),
         ["transaction/x-2"]
     );
+
     did(
         &take(&mut ours, vec![row("x", "bo"), row("x-2", "ana")]),
         0,
@@ -839,6 +864,7 @@ fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
         ),
         ann
     );
+
     let import = imports(&mut ours, vec![card("Bob", "Bob", &[])])
         .so_far
         .import
@@ -854,6 +880,7 @@ fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
     );
     undone.dedup();
     assert_eq!(undone, bob);
+
     let kind = Kind::parse("invoice").unwrap();
     let decide = Decide {
         peer: "shop".to_owned(),

@@ -113,6 +113,7 @@ impl ImportRow {
         if !row.sources.contains(&source) && row.sources.len() < IMPORT_SOURCES_MAX {
             row.sources.push(source.clone());
         }
+
         for some in wrote.chunks(UNDONE_PER_STEP_MAX) {
             tx.put(
                 &Key::import_page(id, row.pages),
@@ -124,6 +125,7 @@ impl ImportRow {
             );
             row.pages += 1;
         }
+
         tx.put(&Key::import(id), &row);
         Ok(())
     }
@@ -170,6 +172,7 @@ impl Task for Imports {
                 .position(|import| import.import.long() == *after);
             items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
         }
+
         Ok(self
             .page
             .cut(items.into_iter(), |import| import.import.long()))
@@ -187,6 +190,7 @@ fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {
             .long()
             .starts_with(beginning)
     });
+
     if fitting.len() > 1 {
         return Err(Refusal::ambiguous(
             beginning,
@@ -196,6 +200,7 @@ fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {
         )
         .into());
     }
+
     let (key, row) = fitting.pop().ok_or_else(unknown)?;
     Ok((ImportId::from_bytes(key.sixteen(0)), row))
 }
@@ -220,6 +225,7 @@ pub fn undo(
     if let Some(at) = import.undone {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
     }
+
     let all = Key::import_pages_of(id);
     let start = after.map(|page| Key::import_page(id, page));
     let mut pages = tx.scan::<PageRow>(&all, start.as_ref(), 2)?.into_iter();
@@ -234,6 +240,7 @@ pub fn undo(
         kept: 0,
     };
     let mut next = None;
+
     if let Some((key, mut page)) = pages.next() {
         let mut waiting = Vec::new();
         for wrote in std::mem::take(&mut page.wrote).into_iter().rev() {
@@ -241,6 +248,7 @@ pub fn undo(
                 waiting.insert(0, wrote);
             }
         }
+
         if waiting.is_empty() {
             tx.delete(&key);
         } else {
@@ -254,10 +262,12 @@ pub fn undo(
         }
         next = pages.next().map(|_| page_of(&key));
     }
+
     if next.is_none() && !tx.has_any(&all)? {
         import.undone = Some(tx.wall());
         tx.put(&Key::import(id), &import);
     }
+
     let Undoing {
         held,
         written,
@@ -269,6 +279,7 @@ pub fn undo(
     } = undoing;
     let held_back = held.held_back;
     let held_back_more = held.held_back_more;
+
     let view = UndoneView {
         import: import.view(id),
         removed,
@@ -278,6 +289,7 @@ pub fn undo(
         held_back_more,
         next,
     };
+
     Ok(Undone {
         view,
         written,
@@ -317,10 +329,12 @@ impl Undoing {
                 self.kept += 1;
                 return Ok(true);
             }
+
             let all = row.fields.iter().map(|field| (field, None)).collect();
             if self.has_to_wait(tx, &record, all)? {
                 return Ok(false);
             }
+
             let whose = about::audience(tx, &record)?;
             let fields = take_out(tx, &record, None)?;
             let mut brought = ImportDigests::load(tx, wrote.record)?;
@@ -346,12 +360,14 @@ impl Undoing {
             } else {
                 present.is_some_and(is_as_left)
             };
+
             let former = match change.before {
                 Some(version) => {
                     tx.get::<VersionRow>(&Key::version(wrote.record, change.field, version))?
                 }
                 None => None,
             };
+
             // If the person removed the field, its history is gone too.
             if is_as_left && former.is_some() == change.before.is_some() {
                 changes.push((change, present, former.map(|row| row.0)));
@@ -413,6 +429,7 @@ impl Undoing {
         if self.consent == Consent::Given {
             return Ok(false);
         }
+
         let mut held = Vec::new();
         for (field, then) in fields {
             let path = record.field(field.name.clone());
@@ -427,6 +444,7 @@ impl Undoing {
                 });
             }
         }
+
         let has_to_wait = !held.is_empty();
         if has_to_wait {
             hold_back(&mut self.held, held);

@@ -71,6 +71,7 @@ pub(crate) fn judge(
     if is_connected && !is_contested {
         return Ok(Err(Objection::InUse));
     }
+
     let written_at = written_at(tx, relationship, &named)?;
     let backup_at = written_at.unwrap_or(relationship.since);
     let mut former = FormerKeys::of(tx, relationship.id)?;
@@ -86,6 +87,7 @@ pub(crate) fn judge(
     if is_newer {
         *newest = named;
     }
+
     // A thief who restores one backup again and again must not lock out the owner's newer one.
     let spare = if is_newer && !is_first {
         RESTORES_AHEAD_MAX
@@ -94,6 +96,7 @@ pub(crate) fn judge(
     };
     let is_too_often = Incarnation::of(tx, relationship)?
         .is_some_and(|row| row.is_too_often(tx, relationship, spare));
+
     // A closed relationship lends nothing, and the restored side has to learn that it is closed.
     let is_too_old =
         tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
@@ -116,6 +119,7 @@ pub(crate) fn judge(
         note_waiting(tx, relationship, waiting);
         return Ok(Err(Objection::NeedsYes));
     }
+
     let replaces = FormerHome::of(relationship, tx.wall());
     Ok(Ok(Admitted {
         former,
@@ -208,6 +212,7 @@ impl Admitted {
                 relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
             }
         }
+
         relationship.save(tx);
         restore_key::expect(tx, relationship, follows_another, self.restore_key)
     }
@@ -231,6 +236,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResu
     if !relationship.may_be_told() || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
     }
+
     relationship.doubts.rival_at = None;
     beginning::believe(tx, relationship)?;
     relationship.save(tx);
@@ -252,6 +258,7 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
         // The connected node was itself just restored from a backup, so its claim is no better.
         return contest(tx, relationship);
     }
+
     let is_news = relationship
         .doubts
         .rival_at

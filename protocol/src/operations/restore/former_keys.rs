@@ -103,6 +103,7 @@ impl FormerKeys {
         {
             tx.delete(&Key::route(set.my_route));
         }
+
         match (expired.is_empty(), self.homes.is_empty()) {
             (true, _) => {}
             (false, true) => tx.delete(&Key::former_keys(id)),

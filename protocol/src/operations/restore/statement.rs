@@ -93,6 +93,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
             going.push(grant);
         }
     }
+
     watch_event::of_peer(tx, relationship, "resumed");
     Ok(going)
 }

@@ -87,6 +87,7 @@ pub(super) fn page(
             tx.packed::<RecordRow>(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?,
         );
     }
+
     if next.is_none() {
         rows.extend(record::chunk(
             tx,
@@ -100,6 +101,7 @@ pub(super) fn page(
             &format!("{kind}/{id}").parse().expect("it is a path"),
         )?);
     }
+
     Ok((
         rows.iter()
             .map(|row| SHARED.name(&row.path().to_string()))
@@ -112,6 +114,7 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     let Ok(record) = id.parse() else {
         return Ok(None);
     };
+
     let whose = about::whose(tx, &record)?;
     let Some(row) = record::row_of(tx, &record)? else {
         return Ok(None);
@@ -119,6 +122,7 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     if !is_shared(&record, whose) {
         return Ok(None);
     }
+
     let fields = u32::try_from(row.fields.len()).expect("a record holds few fields");
     let mut bytes = Head {
         is_about_everybody: whose == Whose::Everybody,
@@ -161,6 +165,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         }
         .into());
     }
+
     let mut written = Vec::new();
     let mut removed = Vec::new();
     let (whose, fields) = theirs.unwrap_or((before, Vec::new()));
@@ -173,6 +178,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         dropped.retain(|old| *old != name);
         written.push(record::write(tx, &record.field(name), value, &source)?);
     }
+
     if written.is_empty() {
         removed = take_out(tx, &record, None)?;
     } else {
@@ -182,9 +188,11 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         let marked = reassign::records(tx, &[(record.clone(), whose)], &written)?;
         tx.marked.extend(marked);
     }
+
     if record.kind.as_str() == TERMS {
         tx.note(Note::ProfileChanged);
     }
+
     tx.received.extend(written);
     if !removed.is_empty() {
         tx.removed.push(Gone {

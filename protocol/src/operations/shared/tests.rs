@@ -39,6 +39,7 @@ impl Company {
                 skipped: all.skipped + skipped,
             };
         }
+
         let items = self.takes(shard);
         does(shard, Published(items));
         all
@@ -125,9 +126,11 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
             set(&format!("price/{number}/net"), "1", "everybody"),
         );
     }
+
     does(&mut first, set("note/1/text", "ours", "nobody"));
     does(&mut first, set("contact/me/name", "Shop", "nobody"));
     assert!(does(&mut first, Unpublished).0.is_empty());
+
     let mut company = Company::default();
     let mut first = joined(first, 0);
     let mut second = joined(home(), 1);
@@ -195,6 +198,7 @@ fn all_shards_have_the_same_recipients() {
     );
     company.spreads(&mut first, &mut second);
     assert_eq!(does(&mut second, OurRecipients::List), listed);
+
     does(&mut second, OurRecipients::Remove("DPD".into()));
     company.spreads(&mut second, &mut first);
     assert_eq!(does(&mut first, OurRecipients::List), []);
@@ -259,6 +263,7 @@ fn a_system_that_was_replaced_while_a_shard_was_down_has_confirmed_nothing_there
         },
     );
     assert_eq!(does(&mut second, ListSystems)[0].behind, 0);
+
     does(&mut first, RemoveSystem("crm".to_owned()));
     first.late += Duration::from_secs(1);
     does(&mut first, system(false));
@@ -294,6 +299,7 @@ fn what_a_newer_program_wrote_is_read_as_far_as_it_is_known_and_never_changed() 
             },
         );
     }
+
     let before = company.0.clone();
     assert_eq!(
         company.meets(&mut second),
@@ -316,9 +322,11 @@ fn a_record_leaves_all_shards_when_it_is_no_longer_about_everybody_and_overwrite
     for path in ["price/1/net", "price/1/gross", "price/2/net"] {
         does(&mut first, set(path, "1", "everybody"));
     }
+
     company.meets(&mut first);
     assert_eq!(company.meets(&mut second).skipped, 1);
     assert!(has(&mut second, "price/2/net", "private"));
+
     does(
         &mut first,
         command::Remove {
@@ -328,6 +336,7 @@ fn a_record_leaves_all_shards_when_it_is_no_longer_about_everybody_and_overwrite
     company.meets(&mut first);
     company.meets(&mut second);
     assert!(has(&mut second, "price/1/net", "1") && !has(&mut second, "price/1/gross", "1"));
+
     does(&mut first, set("price/1/net", "1", "nobody"));
     company.meets(&mut first);
     company.meets(&mut second);
@@ -349,9 +358,11 @@ fn a_mirror_that_another_shard_removed_holds_purges_back_until_it_is_left() {
         does(&mut first, ReadMirror).node,
         does(&mut second, ReadMirror).node
     );
+
     does(&mut first, RemoveMirror { are_gone: false });
     company.spreads(&mut first, &mut second);
     assert_eq!(does(&mut second, ListSystems).len(), 1);
+
     let next = does(&mut second, ReadMirror).next.unwrap();
     does(&mut second, FollowSetting(next.at));
     assert!(

@@ -67,6 +67,7 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
             (own.log, own.next, own.last, key(true)),
             (their.log, their.next, their.last, key(false)),
         ]);
+
         for (log, next, last, key) in sides {
             let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
             let mut previous = start.previous;
@@ -78,11 +79,13 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
                 }
                 view.entries += 1;
             }
+
             if previous != last {
                 view.gaps.push(("verify-head", place(log, next - 1)));
             }
             view.heads.push((log.long(), next - 1, hex(&last)));
         }
+
         match relationship.frozen {
             Some(Freeze::Forked) => view
                 .gaps
@@ -95,6 +98,7 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
             _ => {}
         }
     }
+
     view.ok = view.gaps.is_empty();
     Ok(view)
 }
@@ -141,11 +145,13 @@ fn check_entry(
     if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
         return Some("verify-signature");
     }
+
     let follows = header.previous == *previous && header.sequence == sequence && header.log == log;
     *previous = header.hash();
     if !follows {
         return Some("verify-broken");
     }
+
     let body = tx
         .get_raw(&Key::entry(
             relationship.id.scope(log),
@@ -155,6 +161,7 @@ fn check_entry(
         .ok()
         .flatten()
         .unwrap_or_default();
+
     let intact = sha256(&[&body]) == header.body_hash
         && matches!(
             kinds::kept_body(tx, relationship, log, sequence),

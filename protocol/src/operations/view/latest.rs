@@ -102,6 +102,7 @@ pub(super) fn ours_and_their_end(
             starts.push((log, "sent", 1));
             continue;
         }
+
         let mut first = next;
         while first > 1 && read_bytes < END_BYTES {
             first -= 1;
@@ -114,6 +115,7 @@ pub(super) fn ours_and_their_end(
         }
         starts.push((log, "received", first));
     }
+
     starts.reverse();
     Ok(starts)
 }
@@ -134,6 +136,7 @@ pub(super) fn latest(
                 .map(|(log, sent, next)| (relationship, log, sent, next)),
         );
     }
+
     // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
     let mut heap = BinaryHeap::new();
     let mut heads = Vec::from_iter(logs.iter().map(|_| None));
@@ -145,6 +148,7 @@ pub(super) fn latest(
     for (place, (.., next)) in logs.iter().enumerate() {
         heap.extend(before(place, *next, &mut heads[place])?);
     }
+
     let mut views = Vec::new();
     let mut read_bytes = BTreeMap::<_, usize>::new();
     while views.len() < limit

@@ -86,15 +86,18 @@ impl<L: Stepwise> Task for Step<L> {
             if L::READS_LOGS {
                 entries += log::own(tx, &peer)?.next + log::theirs(tx, &peer)?.next;
             }
+
             peers.push(peer);
             if entries > ENTRIES_MAX {
                 next = Some(id);
                 break;
             }
         }
+
         if L::READS_LOGS {
             fetch_logs(tx, &peers)?;
         }
+
         let mut items = Vec::new();
         for peer in &peers {
             items.extend(
@@ -132,6 +135,7 @@ fn next_customers(
             .min();
         ids.extend(found);
     }
+
     // A table whose page was full may have rows of the later ones too.
     ids.retain(|id| last.is_none_or(|last| *id <= last));
     Ok((ids, last))
@@ -144,6 +148,7 @@ fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
     if !tx.is_remote() {
         return Ok(());
     }
+
     let logs = peers
         .iter()
         .flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));

@@ -23,6 +23,7 @@ pub(super) fn notice(
     let Some(Denied { since }) = Denied::of(tx, peer.id)? else {
         return Ok(None);
     };
+
     let heard = log::theirs(tx, peer)?.last_contact().unwrap_or(peer.since);
     let mut successor = None;
     for other in Relationship::all(tx)? {
@@ -34,6 +35,7 @@ pub(super) fn notice(
             successor = Some(other.petname);
         }
     }
+
     let has_request = Request::open_with(tx, peer.id)?
         .iter()
         .any(|request| request.is_ours && !request.is_over());

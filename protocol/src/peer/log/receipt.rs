@@ -56,6 +56,7 @@ pub fn judge(
     if is_in(tx, relationship, &own, have)? {
         return Ok(Claim::True);
     }
+
     Ok(if proved(relationship, proof) == Some(*have) {
         Claim::WeAreOlder
     } else {
@@ -107,12 +108,14 @@ pub(crate) fn acknowledge(
     if through <= own.acknowledged {
         return Ok(false);
     }
+
     let log = relationship.id.scope(own.log);
     for sequence in own.acknowledged + 1..=through {
         if kept_header(tx, log, sequence)?.is_some_and(|header| header.payload_bytes > 0) {
             drop_payload(tx, log, sequence);
         }
     }
+
     own.acknowledged = through;
     tx.put(&Key::own_log(relationship.id), &own);
     Ok(true)
@@ -131,11 +134,13 @@ pub(super) fn checked(
     if relationship.frozen.is_some() {
         return Ok(their.receipt);
     }
+
     let own = own(tx, relationship)?;
     let before = their
         .receipt
         .filter(|(log, _)| *log == own.log)
         .map(|(_, sequence)| sequence);
+
     // A restored peer writes its first entries before it knows our present log. They acknowledge
     // nothing.
     if said.log != own.log && their.log != relationship.their_log && before.is_none() {

@@ -147,6 +147,7 @@ impl Pairings {
             .begun
             .get(&invitation.hash())
             .and_then(|id| pairings.get(*id));
+
         let (allowance, rate) = match earlier {
             None => (&mut self.choices.new, CHOICES),
             Some(pairing) if pairing.is_under_way() => return Ok(Err(ChoiceIs::Waiting)),
@@ -158,11 +159,13 @@ impl Pairings {
             }
             Some(_) => return Ok(Err(ChoiceIs::Refused)),
         };
+
         // Half of the places stay free for the invitations that our own person accepts.
         let is_busy = self.counter.is_closed || pairings.count(Load::Scanning) >= PENDING_MAX / 2;
         if is_busy || !allowance.take(rate, tx.now.running) {
             return Ok(Err(ChoiceIs::Waiting));
         }
+
         match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
             Ok((id, scanned, _)) => {
                 self.pairings

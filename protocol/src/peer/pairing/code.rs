@@ -76,12 +76,14 @@ impl CodeRow {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
+
         if Self::in_use(tx)?.len() >= CODES_MAX {
             return Err(Refusal::TooManyCodes {
                 most: CODES_MAX as u64,
             }
             .into());
         }
+
         let ways = match &at {
             CodeAt::Here => Entrance::ways(tx, own)?.0,
             CodeAt::Shards(given) | CodeAt::Front(given) => Self::ways_to(tx, given)?,
@@ -115,6 +117,7 @@ impl CodeRow {
         if ways.is_empty() {
             return None;
         }
+
         let key = SigningIdentity::random(tx.rng);
         let code = CounterCode::new(key.public(), ways).ok()?;
         let row = Self {
@@ -185,6 +188,7 @@ impl Task for RemoveCode {
                 Refusal::ambiguous(&self.code, fitting.iter().map(|row| row.id.long())).into(),
             );
         }
+
         let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode {
             id: self.code.chars().take(32).collect(),
         })?;

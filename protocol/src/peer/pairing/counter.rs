@@ -117,11 +117,13 @@ impl Counter {
                     .fetches_through_markets
                     .take(FETCHES_THROUGH_MARKETS, running));
         }
+
         let origin = self.origins.get(&link).copied();
         let mut own = self.each.get(&origin).copied().unwrap_or_default();
         if self.is_closed || !own.take(EACH, running) || !self.all.take(ALL, running) {
             return Ok(false);
         }
+
         self.each.retain(|_, allowance| allowance.full_at > running);
         self.each.insert(origin, own);
         Ok(true)
@@ -170,6 +172,7 @@ impl Pairings {
             tx.note(Note::Reached(Limit::Counter, None));
             return Ok(Some(PairAnswer::Busy));
         }
+
         let secrets = Box::new(BundleSecrets::generate(tx.rng));
         let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
         let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
@@ -177,6 +180,7 @@ impl Pairings {
         let Some(answer) = fetch.issue(&row.key(), &invitation, tx.rng) else {
             return Ok(None);
         };
+
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let pairing = Pairing {
             handshake: Handshake::InviterIssued {

@@ -88,6 +88,7 @@ impl Entrance {
         if ours.is_empty() {
             return Ok((ways, None));
         }
+
         let is_company = about::is_companys(tx)?;
         let known: Option<Self> = if is_company {
             tx.get(&Key::pairing_boxes(COUNTER))?
@@ -101,6 +102,7 @@ impl Entrance {
             takes_hellos: !addresses.is_empty(),
         });
         let named = boxes::addresses(&entrance.seed.key(), &entrance.open).into_iter();
+
         ways.boxes = named
             .map(|one| MarketBox {
                 market: one.market.to_string(),
@@ -168,6 +170,7 @@ impl Entrances {
             }
             entrance.shift(tx, id, &[], &entrance.open);
         }
+
         provide_counter(tx)?;
         Ok(entrances)
     }
@@ -221,6 +224,7 @@ pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_named =
             |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
         entrance.open = ours.iter().map(Market::access).filter(is_named).collect();
+
         // A choice has its boxes at the seller's markets.
         let is_sellers = |at: &&MarketAccess| {
             at.named_by == NamedBy::Others && ours.iter().all(|own| own.url != at.url)
@@ -282,6 +286,7 @@ impl Generation {
         if Self::of(tx)?.as_ref() == Some(&self) {
             return Ok(());
         }
+
         tx.put(&Self::key(), &self);
         SHARED.changed(tx, "");
         if let Some(mut entrance) = tx.get::<Entrance>(&Key::pairing_boxes(COUNTER))? {

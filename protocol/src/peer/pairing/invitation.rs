@@ -208,6 +208,7 @@ pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
         let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
         if is_first { &mut chosen } else { &mut others }.push(address);
     }
+
     others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));
     chosen.extend(others);
     // QUIC comes first, because its handshake is hybrid.

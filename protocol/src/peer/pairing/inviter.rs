@@ -70,6 +70,7 @@ impl Pairings {
         if customer.is_some() && !is_company {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
         }
+
         account
             .iter()
             .chain(&customer)
@@ -88,10 +89,12 @@ impl Pairings {
         {
             return Err(Refusal::TooManyOpen { most: most as u64 }.into());
         }
+
         let (chosen, entrance) = Entrance::ways_at(tx, addresses, ours)?;
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
+
         let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
@@ -140,12 +143,14 @@ impl Pairings {
                 let Some(id) = self.attempt(link, attempt) else {
                     return Ok(Some(PairAnswer::Failed));
                 };
+
                 let pairing = self.pairings.get_mut(id).expect("found by its attempt");
                 let Handshake::InviterAwaitsThird(state) =
                     std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
                 };
+
                 match state.on_third(&noise, tx.rng) {
                     Ok((next, noise)) => {
                         pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
@@ -163,27 +168,32 @@ impl Pairings {
                 let Some(id) = self.attempt(link, attempt) else {
                     return Ok(Some(PairAnswer::Failed));
                 };
+
                 let pairing = self.pairings.get_mut(id).expect("found by its attempt");
                 let Handshake::InviterAwaitsFifth(state) =
                     std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
                 };
+
                 let extras = Extras::of(pairing.account.as_ref());
                 let Ok(paired) = state.on_fifth(&noise) else {
                     return self.broken(tx, id);
                 };
+
                 let (keys, rest) = take_keys(paired);
                 let Ok(theirs) =
                     open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs)
                 else {
                     return self.broken(tx, id);
                 };
+
                 if !by_offer::admits(tx, id, &rest.transcript, &theirs)?
                     || pairing.code.is_some() && !self.counter.finishes(tx, link)?
                 {
                     return self.broken(tx, id);
                 }
+
                 let is_public = any_is_open_to_all(&profile.addresses)
                     || any_is_open_to_all(&theirs.0.addresses);
                 let extras = extras.with_some(pairing.plan_boxes(tx, is_public)?);
@@ -262,9 +272,11 @@ impl Pairings {
                 other => pairing.handshake = other,
             }
         }
+
         if !self.is_in_pace(link, tx.now.running) {
             return Ok(None);
         }
+
         let found = match name {
             Some(name) => {
                 shelf::stored(tx, &name)?.map_or(Ok(None), |id| shelf::fits(tx, id, noise))?
@@ -281,6 +293,7 @@ impl Pairings {
         if row.state == InvitationState::Cancelled || row.expires <= tx.wall() {
             return Ok(Some(PairAnswer::Expired));
         }
+
         self.recall(tx, id)?.ask = row.ask.take();
         let secrets = BundleSecrets::from_bytes(&row.secrets);
         by_offer::note_used(tx, &row);
@@ -332,6 +345,7 @@ impl Pairings {
         else {
             return Ok(false);
         };
+
         row.state = InvitationState::Cancelled;
         row.secrets.clear();
         row.ask = None;

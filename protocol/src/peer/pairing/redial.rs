@@ -27,6 +27,7 @@ impl Pairings {
         else {
             return;
         };
+
         let running = tx.now.running;
         let Some((addresses, tries)) = pairing
             .tries
@@ -36,6 +37,7 @@ impl Pairings {
             let why = pairing.silence();
             return self.end(tx, id, why);
         };
+
         pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
         pairing.deadline = running + tries.patience(running);
         pairing.attempt = None;
@@ -61,6 +63,7 @@ impl Pairings {
         if tries.refusal != Some(Refusal::CounterBusy {}) {
             tries.refusal = Some(why);
         }
+
         self.unanswered(tx, id);
         true
     }

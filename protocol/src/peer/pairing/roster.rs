@@ -53,9 +53,11 @@ impl Roster {
             );
             *self.loads.entry(pairing.load()).or_default() += 1;
         }
+
         let Some(pairing) = self.all.get(&id) else {
             return;
         };
+
         self.deadlines.remove(&(pairing.deadline, id));
         if let Some(link) = pairing.link {
             self.links.remove(&(link, id));

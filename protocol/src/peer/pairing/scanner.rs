@@ -76,6 +76,7 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Ste
     if CodeRow::named(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
+
     for id in Arrival::scanned(tx, &code.name())? {
         let known = Relationship::load(tx, id)?;
         match known.state {
@@ -119,17 +120,20 @@ impl Pairings {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
             Scanned::Code(code) => check_code(tx, code, petname.as_deref())?,
         }
+
         if self.pairings.count(Load::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen {
                 most: PENDING_MAX as u64,
             }
             .into());
         }
+
         let platform = Platform::of(tx)?;
         let mut addresses = scanned.addresses_for(platform);
         let id = InvitationId::random(tx.rng);
         let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
+
         // A different petname means that this is another node at the same address.
         pairing.connected_as = connected_at(tx, &addresses)?
             .filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
@@ -145,6 +149,7 @@ impl Pairings {
             {
                 return Err(Refusal::ConnectedAlready { peer }.into());
             }
+
             pairing.code = Some(code.name());
             if platform == Platform::Computer {
                 let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
@@ -152,6 +157,7 @@ impl Pairings {
                 addresses = first;
             }
         }
+
         let text = Zeroizing::new(scanned.to_text());
         pairing.handshake = about_to_dial(tx, &text)?;
         pairing.fallback = (!pairing.markets.is_empty()).then_some(text);
@@ -176,6 +182,7 @@ impl Pairings {
         let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else {
             return Ok(None);
         };
+
         pairing.handshake = about_to_dial(tx, &text)?;
         pairing.link = None;
         pairing.deadline = tx.now.running + STEP_DEADLINE;
@@ -187,12 +194,14 @@ impl Pairings {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return Ok(None);
         };
+
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
             pairing.fallback = None;
             pairing.tries = None;
             pairing.connected_as = None;
         }
+
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
             Handshake::ScannerDials {
                 secrets,
@@ -248,6 +257,7 @@ impl Pairings {
         let Some(link) = pairing.link else {
             return Ok(None);
         };
+
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         pairing.fallback = None;
         match (
@@ -305,6 +315,7 @@ impl Pairings {
                             keys: Box::new(keys),
                             rest: Box::new(rest),
                         };
+
                         Ok(Some((
                             link,
                             PairRequest::Fifth {

@@ -64,6 +64,7 @@ impl Shelf {
             let Some((last, _)) = page.pop() else { break };
             after = Some(last);
         }
+
         found.sort_unstable();
         let mut shelf = Self::default();
         for (expires, id, is_open) in found {

@@ -165,6 +165,7 @@ impl Pairing {
         if !is_public || self.link.is_some_and(Link::is_through_market) {
             self.boxes.need(&ours);
         }
+
         self.boxes.place(&ours, Usage::Open);
         let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
         Ok(self.boxes.list(&boxes::seed(live_seed.bytes())))
@@ -263,6 +264,7 @@ pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
         sas,
         transcript,
     } = paired;
+
     let rest = PairedRest {
         role,
         signing: my.signing,

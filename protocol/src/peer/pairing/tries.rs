@@ -45,6 +45,7 @@ impl Tries {
         let mut places = by_place(&Vec::from_iter(code.addresses().iter().map(multiaddr)));
         let start = usize::from(drawn) % places.len().max(1);
         places.rotate_left(start);
+
         // The first place has probably answered the first dial, so it comes last.
         let mut alone = Vec::from_iter(
             places
@@ -58,6 +59,7 @@ impl Tries {
         let first = places.concat();
         let until = running + TRYING;
         let again = (code.boxes().is_empty() || any_is_open_to_all(&first)).then(|| first.clone());
+
         (
             Self {
                 code: code.clone(),

@@ -52,6 +52,7 @@ impl Relationship {
         for set in &mut self.key_sets {
             set.psk = StoredKey::random(rng);
         }
+
         self.rekey = None;
         self.rekey_key = StoredKey::random(rng);
         self.hint_key = StoredKey::random(rng);

@@ -58,6 +58,7 @@ fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     for name in ["grocer", &long, &long[..12]] {
         assert_eq!(named(&mut ours, name).unwrap(), peers[1].ours, "{name}");
     }
+
     for (name, nearest) in [
         ("a", "A"),
         ("grocre", "grocer"),
@@ -88,6 +89,7 @@ fn no_name_speaks_of_its_own_proof() {
     ] {
         assert_eq!(unadorned(wished), "My Bank", "{wished}");
     }
+
     for plain in [
         "Boulangerie Dupont (Lyon)",
         "Marks & Spencer",
@@ -97,6 +99,7 @@ fn no_name_speaks_of_its_own_proof() {
         assert_eq!(unadorned(plain), plain);
     }
     assert_eq!(unadorned("My Bank (identity verified)"), "My Bank identity");
+
     let (mut ours, _) = Ours::with(Side::Inviter, &["My Bank"], PeerState::Paired);
     assert_eq!(
         ours.sees(|tx| free_petname(tx, "My Bank (proven)").unwrap()),

@@ -127,6 +127,7 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
             all.push(clause);
         }
     }
+
     all.sort_by_cached_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
     let text = Text {
         salt: [0; 16],
@@ -305,6 +306,7 @@ impl Task for Sets {
                 if !replace && find(tx, &name)?.is_some() {
                     return Err(Refusal::TermsExist { name }.into());
                 }
+
                 compose(clauses.iter().map(String::as_str))?;
                 write(tx, &name, "clauses", clauses.join("\n"))?;
                 vec![named(tx, &name)?]
@@ -338,6 +340,7 @@ impl Task for Sets {
         };
         let accepted = accepted(tx)?;
         let mut defaults = Vec::new();
+
         if !is_company {
             for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {
                 let name = read(tx, DEFAULTS, scope)?
@@ -345,6 +348,7 @@ impl Task for Sets {
                 defaults.extend(name.map(|name| (name, scope.to_owned())));
             }
         }
+
         let listed = |set: Set| Listed {
             default_for: defaults
                 .iter()

@@ -66,11 +66,13 @@ impl Followers {
         if self.none {
             return Ok(marked);
         }
+
         let found = self.found(tx, path, whose, concerned)?;
         for (grant, row) in found {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
             }
+
             let record_tag = tx.record_tag(&path.record);
             tx.put(
                 &Key::due(grant, row.selector, record_tag),
@@ -129,6 +131,7 @@ impl Followers {
         };
         let mut found = followers(tx, &literal, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &literal));
+
         // A company may lend one column to all its customers, so only those are read who can get
         // this record.
         let of_column: &[_] = match whose {
@@ -188,6 +191,7 @@ fn followers(
         };
         return grants.iter().filter_map(row).collect();
     }
+
     let rows = tx.scan_all::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)))?;
     Ok(rows
         .into_iter()

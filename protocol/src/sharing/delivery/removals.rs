@@ -49,6 +49,7 @@ pub(crate) fn unheard_removals(
             }));
         }
     }
+
     let own = log::own(tx, peer)?;
     for sequence in (own.acknowledged + 1..own.next).take(SEARCHED_MAX) {
         let entry =

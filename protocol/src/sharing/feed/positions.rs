@@ -82,6 +82,7 @@ impl fmt::Display for Positions {
         if let Some(cursor) = self.single() {
             return cursor.fmt(f);
         }
+
         let part = |Position {
                         shard,
                         after,
@@ -108,6 +109,7 @@ impl FromStr for Positions {
                 is_relisting: false,
             }]));
         }
+
         let mut seen = BTreeSet::new();
         let part = |part: &str| {
             let (shard, after) = part.split_once(['-', 'r'])?;
@@ -147,6 +149,7 @@ mod tests {
             assert_eq!(text.parse::<Positions>().unwrap().to_string(), text);
         }
         assert_eq!(own.parse::<Positions>().unwrap().single(), own.parse().ok());
+
         for text in [
             "",
             ".",

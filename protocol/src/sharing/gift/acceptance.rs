@@ -137,6 +137,7 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
     let Some(giver) = giver(tx, by)? else {
         return Ok(own);
     };
+
     let answered: Option<AnsweredRow> =
         tx.get(&Key::answered(row.sixteen(0), row.number(16).to_be_bytes()))?;
     if answered
@@ -145,6 +146,7 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
     {
         return Ok(own);
     }
+
     let (since, first) =
         decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
     Ok(Standing {
@@ -166,6 +168,7 @@ fn passes(
     if !field.is_id() {
         return Ok(test(standing(tx, &record.kind, &of_field)?));
     }
+
     let keys = tx.keys(&Key::gifts_of(tx.record_tag(record)))?;
     for row in keys.iter().filter(|row| **row != of_field) {
         if test(standing(tx, &record.kind, row)?) {
@@ -247,6 +250,7 @@ pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     if !is_gift(grant) {
         return Ok(false);
     }
+
     let mut said = Vec::new();
     for lent in grant
         .selectors
@@ -256,6 +260,7 @@ pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
         let row = decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
         said.push(row.map(|row| row.since.is_some()));
     }
+
     Ok(if about::is_companys(tx)? {
         said.iter().any(|said| *said != Some(true))
     } else {
@@ -298,6 +303,7 @@ impl Task for Decide {
             }
             .into());
         }
+
         let (since, first) =
             decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
         let since = match since {
@@ -314,6 +320,7 @@ impl Task for Decide {
         tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
         tx.changed.push(RecordChange::Gift(giver.id, kind.clone()));
         let mut unwanted = Vec::new();
+
         for grant in Grant::open_with(tx, giver.id)? {
             let has_kind = grant
                 .selectors
@@ -323,6 +330,7 @@ impl Task for Decide {
                 unwanted.push(grant.shown);
             }
         }
+
         Ok((
             Decision {
                 giver: giver.id,
@@ -372,6 +380,7 @@ impl Task for Decisions {
         for row in tx.rows::<DecisionRow>(&Key::decisions())? {
             said.insert((row.giver, row.kind), Some(row.since.is_some()));
         }
+
         let mut all: Vec<Decision> = Vec::new();
         for ((giver, kind), accepted) in said {
             let peer = match all.last().filter(|last| last.giver == giver) {
@@ -385,6 +394,7 @@ impl Task for Decisions {
                 accepted,
             }));
         }
+
         all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)
     }

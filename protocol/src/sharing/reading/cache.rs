@@ -130,10 +130,12 @@ impl ReadCache {
         {
             return Ok(Some(peer.as_asked(*id)));
         }
+
         // This step's writes may still be dropped, so they must not be cached.
         if tx.written() != (0, 0) {
             return Ok(None);
         }
+
         let id = match self.names.get(petname) {
             Some(id) => *id,
             None => match tx.get::<PeerRef>(&Key::petname(tx.petname_tag(petname)))? {
@@ -150,6 +152,7 @@ impl ReadCache {
         if peer.petname != petname {
             return Ok(None);
         }
+
         let asked = peer.as_asked(id);
         if !self.names.contains_key(petname) {
             self.names.insert(petname.to_owned(), id);
@@ -176,6 +179,7 @@ impl ReadCache {
         if !matches!(peer.state, PeerState::Paired | PeerState::Closed) {
             return Ok(None);
         }
+
         let now = relationship_now(tx.wall(), peer.head, heard);
         let text = path.text();
         let record = parse_pseudonym(path.record.id.as_str());
@@ -188,6 +192,7 @@ impl ReadCache {
         let candidates = candidates.chain(column.into_iter().flatten().map(|at| (at, record)));
         let mut found = candidates
             .filter_map(|(at, record)| Some((peer.grants[at.slot].as_ref()?, at, record)));
+
         let candidates = found.clone().map(|(held, at, record)| Candidate {
             grant: &held.grant,
             scoped: held.scoped,
@@ -201,6 +206,7 @@ impl ReadCache {
             now,
             head: peer.head,
         };
+
         let (position, stored) = match question.choose(tx, candidates) {
             Ok(Choice::Stored(position, stored)) => (position, stored),
             // Grants that ended are not cached, and one of them may explain a refusal better.
@@ -215,6 +221,7 @@ impl ReadCache {
             Some(column_text) if record.is_some() => column_text,
             _ => &text,
         };
+
         let aad = || {
             let bound_to = CellPlace {
                 relationship: &peer.tag,
@@ -228,6 +235,7 @@ impl ReadCache {
             };
             bound_to.aad_of(&[selector_text.as_bytes()])
         };
+
         let (content, fresh) = match record {
             None => {
                 let made = match at.keys.of_cell(&cell) {
@@ -258,6 +266,7 @@ impl ReadCache {
                 let Some(key) = at.keys.of_column(cell.epoch).or(made.as_ref()) else {
                     return Ok(None);
                 };
+
                 let content = opened_cell(&record_key_of(key, of), record, &aad(), cell.sealed);
                 (
                     content,
@@ -265,6 +274,7 @@ impl ReadCache {
                 )
             }
         };
+
         let content =
             content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
         let slot = at.slot;
@@ -276,6 +286,7 @@ impl ReadCache {
         let Some(held) = &peer.grants[slot] else {
             return Ok(None);
         };
+
         let view = held_view(
             &peer.petname,
             held.shown.clone(),
@@ -284,6 +295,7 @@ impl ReadCache {
             cell.version,
             content.at_s,
         );
+
         Ok(Some(Reading {
             view,
             grant,
@@ -310,6 +322,7 @@ impl ReadCache {
             let Some(table) = Table::of(key) else {
                 continue;
             };
+
             let sixteen = |offset| Key::from_stored(key.to_vec()).sixteen(offset);
             match table {
                 Table::Petnames => self.names.clear(),
@@ -346,12 +359,14 @@ impl ReadCache {
         let Some(peer) = self.peers.get_mut(&id) else {
             return Ok(false);
         };
+
         if peer.stale.relationship {
             // The relationship's name, state or keys changed. That is rare, so the whole peer is
             // reloaded.
             self.evict(id);
             return Ok(false);
         }
+
         if peer.stale.head {
             let Some(their) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
                 return Ok(false);
@@ -362,6 +377,7 @@ impl ReadCache {
         if peer.stale.grants.is_empty() {
             return Ok(true);
         }
+
         let before = peer.size_bytes;
         for grant in std::mem::take(&mut peer.stale.grants) {
             match tx
@@ -377,6 +393,7 @@ impl ReadCache {
                 }
             }
         }
+
         self.size_bytes = self.size_bytes - before + peer.size_bytes;
         Ok(true)
     }
@@ -386,6 +403,7 @@ impl ReadCache {
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(false);
         };
+
         let head = log::theirs(tx, &relationship)?.head;
         let mut peer = Lender {
             petname: relationship.petname.clone(),
@@ -399,12 +417,14 @@ impl ReadCache {
             stale: Stale::default(),
             size_bytes: PEER_BYTES,
         };
+
         for grant in Grant::open_with(tx, id)? {
             if may_be_cached(&grant) {
                 self.grants.insert(grant.scoped(), (id, grant.id));
                 peer.add(grant);
             }
         }
+
         self.size_bytes += peer.size_bytes;
         self.order.push_back(id);
         self.peers.insert(id, peer);
@@ -464,6 +484,7 @@ impl Lender {
                 keys: Keys::None,
             });
         }
+
         self.size_bytes += grant.selectors.len() * SELECTOR_BYTES;
         let held = Held {
             scoped: grant.scoped(),
@@ -485,6 +506,7 @@ impl Lender {
         let Some(held) = self.grants[slot].take() else {
             return;
         };
+
         self.size_bytes -= held.grant.selectors.len() * SELECTOR_BYTES;
         for place in held.grant.live_selectors() {
             let text = held.grant.selector(place).text();
@@ -502,6 +524,7 @@ impl Lender {
         let Some(held) = &self.grants[slot] else {
             return;
         };
+
         for place in held.grant.live_selectors() {
             let text = held.grant.selector(place).text();
             for at in self

@@ -66,6 +66,7 @@ impl Question<'_> {
             if !self.counts(&candidate) || self.barred(&candidate).is_some() {
                 continue;
             }
+
             let Candidate {
                 grant,
                 scoped,
@@ -86,6 +87,7 @@ impl Question<'_> {
                 }
                 .into());
             }
+
             if grant.mode == Mode::Reference {
                 live = Some(Choice::Live(position));
                 continue;
@@ -93,6 +95,7 @@ impl Question<'_> {
             let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else {
                 continue;
             };
+
             // Versions of different grants are not comparable. A followed value is current, while a
             // value lent once is as old as its grant.
             let follows = grant.mode == Mode::Follow;
@@ -105,6 +108,7 @@ impl Question<'_> {
                 best = Some((rank, Choice::Stored(position, stored)));
             }
         }
+
         match best.map(|(_, choice)| choice).or(live) {
             Some(choice) => Ok(choice),
             None if purpose.is_some() => Err(Refusal::NotArrived {
@@ -186,12 +190,14 @@ pub(super) fn why_not(
     if grant.mode == Mode::Give {
         return Some(Barred::Gift);
     }
+
     if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
         return Some(Barred::TakenBack {
             at,
             by_us: grant.given_back && grant.ended_at() == Some(at),
         });
     }
+
     match grant.ended {
         Some(Ended::Revoked { at }) => {
             return Some(Barred::TakenBack {
@@ -202,9 +208,11 @@ pub(super) fn why_not(
         Some(Ended::Expired { at }) => return Some(Barred::Expired { at }),
         None => {}
     }
+
     if let Some(at) = grant.not_after.filter(|end| now >= *end) {
         return Some(Barred::Expired { at });
     }
+
     if grant.lease_ms.is_some() {
         let end = grant.lease_until(head.map(|head| (head.at, head.until)));
         if end.is_none_or(|end| now > end) {

@@ -56,11 +56,13 @@ pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) ->
     if *usage == Usage::Kept {
         of_people.push(Table::Uses);
     }
+
     let mut rounds = people.chunks(PREFETCHED);
     let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
     if !tx.is_remote() || *usage == Usage::NoValues {
         return tx.prefetch(of_people, now.iter().copied());
     }
+
     tx.prefetch(of_people.clone(), now.iter().chain(next).copied())?;
     tx.prefetch(OF_GRANTS, first_grants(tx, now)?)?;
     if !next.is_empty() {
@@ -96,6 +98,7 @@ pub(crate) fn readable(
     if !may_be_listed(tx, peer)? {
         return Ok(Vec::new());
     }
+
     let head = log::theirs(tx, peer)?.head;
     let now = relationship_now(tx.wall(), head, heard);
     let mut loans = Vec::new();
@@ -110,6 +113,7 @@ pub(crate) fn readable(
         {
             continue;
         }
+
         let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
         let loan = LoanView {
             grant: grant.shown.long(),
@@ -125,6 +129,7 @@ pub(crate) fn readable(
         };
         loans.push((grant, loan));
     }
+
     let current = overlap::current(&Vec::from_iter(loans.iter().map(|(grant, _)| grant)));
     Ok(loans
         .into_iter()
@@ -143,6 +148,7 @@ pub(crate) fn withheld(
     grants.retain(|grant| {
         grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end)
     });
+
     // A system that kept such a loan's copy would confirm the removal of a value that it still has.
     let outdated = systems::with_removals(tx, peer.id)?;
     grants.retain(|grant| {
@@ -180,6 +186,7 @@ pub(crate) fn for_recipient(
             naming.push((grant, loan, named));
         }
     }
+
     // A later loan that does not name the recipient hides nothing from it.
     let current = overlap::current(&Vec::from_iter(naming.iter().map(|(grant, ..)| grant)));
     let mut narrowed = Vec::new();
@@ -206,6 +213,7 @@ pub(crate) fn fill(
         loan.records.clear();
         return Ok(Vec::new());
     }
+
     let mut records = BTreeMap::<RecordPath, Vec<_>>::new();
     let mut places = Vec::new();
     let scoped = grant.scoped();
@@ -222,6 +230,7 @@ pub(crate) fn fill(
                     tx.scan_raw(&Key::cells_of(scoped, place), after.as_ref(), CELLS_AT_ONCE)?
                 }
             };
+
             for (key, stored) in &cells {
                 let (record, pseudonym) = record_of(selector, key);
                 let content =
@@ -232,9 +241,11 @@ pub(crate) fn fill(
                     .push((selector.field().clone(), content.value));
                 budget.spent_bytes += stored.len();
             }
+
             if !cells.is_empty() && after.is_none() {
                 places.push(place);
             }
+
             budget.is_cut = budget.spent_bytes
                 > if budget.is_small {
                     Budget::SMALL_BYTES
@@ -247,6 +258,7 @@ pub(crate) fn fill(
             after = cells.into_iter().next_back().map(|(key, _)| key);
         }
     }
+
     loan.records = records.into_iter().collect();
     Ok(places)
 }

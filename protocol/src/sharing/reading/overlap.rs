@@ -106,6 +106,7 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
             places[index] = loan.live_selectors();
             continue;
         }
+
         let mut wholes = BTreeMap::<Whole<'_>, Vec<u16>>::new();
         for place in loan.live_selectors() {
             wholes
@@ -113,6 +114,7 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
                 .or_default()
                 .push(place);
         }
+
         for (whole, parts) in wholes {
             let key = (loan.purpose.as_str(), whole);
             let rank = (loan.order, loan.not_before);
@@ -121,6 +123,7 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
                 *known = (rank, index, parts).max(std::mem::take(known));
                 continue;
             }
+
             let fields = following.entry(key).or_default();
             for place in parts {
                 let known = fields
@@ -130,15 +133,18 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
             }
         }
     }
+
     for (_, (_, index, parts)) in once
         .into_iter()
         .filter(|(key, _)| !following.contains_key(key))
     {
         places[index].extend(parts);
     }
+
     for (_, index, place) in following.into_values().flat_map(BTreeMap::into_values) {
         places[index].push(place);
     }
+
     places.iter_mut().for_each(|places| places.sort_unstable());
     places
 }

@@ -50,6 +50,7 @@ pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> StoreResult<()> {
         }
         tx.put(&complete(), &Mark);
     }
+
     if has(proposal.body.state()) {
         tx.put(&key(proposal), &Mark);
     } else {
@@ -63,6 +64,7 @@ pub(super) fn candidates(tx: &Tx<'_>) -> StoreResult<Vec<Proposal>> {
     if !tx.has(&complete())? {
         return Proposal::all(tx);
     }
+
     let mut all = Vec::new();
     for key in tx.keys(&Key::table(Table::AwaitedTerms))? {
         all.extend(Proposal::find(

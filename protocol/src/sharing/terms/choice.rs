@@ -73,6 +73,7 @@ pub(super) fn choose(
             standing: Standing::BuiltIn,
         });
     }
+
     let mut all = Proposal::with(tx, peer.id)?;
     all.retain(|one| !one.has_lapsed(tx.wall()));
     all.sort_by_key(|one| (one.agreement.is_none(), Reverse(one.body.steps[0].at)));
@@ -87,6 +88,7 @@ pub(super) fn choose(
             clauses: one.body.text().clauses.clone(),
         })
     };
+
     let mut mine = match named {
         Some(id) if id.starts_with(AgreementId::PREFIX) => {
             set_of(&Proposal::by_agreement(all.clone(), id)?).expect("it is signed")
@@ -100,6 +102,7 @@ pub(super) fn choose(
             .and_then(set_of)
             .unwrap_or(mine);
     }
+
     let differing = theirs
         .as_ref()
         .filter(|theirs| named.is_none() && !are_same(theirs, &mine.clauses));
@@ -114,6 +117,7 @@ pub(super) fn choose(
                     && are_same(&one.body.first.clauses, &mine.clauses)
         }),
     };
+
     let can_sign = peer.their_profile.kind == NodeKind::Vendor
         && peer_reads(tx, peer.id, (Negotiation::KIND, 1), &Extras::default())?;
     let standing = match found {
@@ -132,6 +136,7 @@ pub(super) fn choose(
             }
         }
     };
+
     Ok(Choice {
         mine,
         theirs,

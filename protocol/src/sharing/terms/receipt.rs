@@ -60,6 +60,7 @@ pub fn statement(loan: &Granted, named: &[Recipient]) -> String {
             .iter()
             .map(|selector| format!("selector {selector}")),
     );
+
     for one in recipients::extra(named, &loan.selectors)
         .unwrap_or_default()
         .0
@@ -113,6 +114,7 @@ impl EntryHandler for LoanSigned {
         let Some(loan) = Grant::find(tx, peer.id, self.grant)? else {
             return Ok(None);
         };
+
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
         let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
             && !tx.has(&key(&loan))?
@@ -186,6 +188,7 @@ impl Task for Issue {
         if agreed.is_none() && !agreement::is_built_in(&loan.agreement) {
             return Err(Refusal::AgreementGone { id: self.0 }.into());
         }
+
         let ours = agreed.is_some().then(|| ours(tx, &peer, &loan));
         let theirs = tx
             .get::<LoanSigned>(&key(&loan))?
@@ -195,6 +198,7 @@ impl Task for Issue {
         } else {
             peer.told_profile.as_ref()
         };
+
         Ok(Receipt {
             loan: loan.said(),
             recipients: recipients::heard(loan.extras().get(), &loan.said().selectors),

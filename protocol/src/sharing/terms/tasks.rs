@@ -126,6 +126,7 @@ impl Reply {
         if !proposal.is_our_turn() {
             return Err(Refusal::OtherSidesStep { id, verb }.into());
         }
+
         let peer = signer(tx, &Relationship::load(tx, proposal.relationship)?.petname)?;
         let step = match self.response {
             Response::Accept => Verb::Accept,
@@ -197,6 +198,7 @@ impl Task for List {
         } else {
             sets::all(tx)?
         };
+
         Ok(Listing {
             items: items
                 .into_iter()

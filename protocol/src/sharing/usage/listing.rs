@@ -110,6 +110,7 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
         let Some(grant) = grants.with_line(tx, peer.id, &report.line)? else {
             continue;
         };
+
         let mut flagged = None;
         if report.direction == Direction::Given {
             let months = match months.entry(peer.id) {
@@ -118,6 +119,7 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
             };
             flagged = unusual(months, month_within(tx, peer, report.at));
         }
+
         let downloaded = is_download(&key);
         let has_reason = !report.note.reason.is_empty() && !downloaded;
         views.push(UsedView {

@@ -76,6 +76,7 @@ impl Addition {
         if is_download {
             self.downloads.push((path.clone(), line.to));
         }
+
         if line.count > 0 {
             let reason = if is_download {
                 String::new()
@@ -136,10 +137,12 @@ impl Totals {
                         .push(grant, report, is_download(key));
                 }
             }
+
             for (month, addition) in additions {
                 totals.mark(tx, peer, &addition)?;
                 addition.tally(months.entry(month).or_default());
             }
+
             after = page.pop().map(|(key, _)| key);
             if after.is_none() {
                 break;

@@ -93,6 +93,7 @@ impl Tx<'_> {
             let Some((at, pack)) = self.pack_after(packs.as_bytes(), passed.as_ref())? else {
                 break;
             };
+
             let passed_tag = passed
                 .as_ref()
                 .filter(|key| group_of(key) == group_of(&at))
@@ -100,6 +101,7 @@ impl Tx<'_> {
             if passed_tag.is_none() && pack.first != bucket_start(pack.first) {
                 return Err(missing(&at));
             }
+
             for member in pack
                 .members
                 .iter()
@@ -167,6 +169,7 @@ impl Tx<'_> {
         {
             return Ok(open);
         }
+
         let table = Table::of(group).expect("a pack has a table");
         let before = (tag != bucket_start(tag)).then(|| moved(wanted, table, tag - 1));
         let (at, pack) = match self
@@ -184,13 +187,16 @@ impl Tx<'_> {
             }
             None => return Err(missing(wanted)),
         };
+
         if pack.first > tag {
             return Err(missing(wanted));
         }
+
         let mut read = self.packs.read.borrow_mut();
         if read.len() == READ_MAX {
             read.clear();
         }
+
         read.insert(at.clone(), Rc::clone(&pack));
         Ok((at, pack))
     }
@@ -210,6 +216,7 @@ impl Tx<'_> {
                 .pack_around(&moved(passed, table, tag_of(passed) + 1))
                 .map(Some);
         }
+
         let start = passed
             .cloned()
             .unwrap_or_else(|| Key::from_stored(prefix.to_vec()));
@@ -222,6 +229,7 @@ impl Tx<'_> {
             .range((Bound::Excluded(start), Bound::Unbounded))
             .next();
         let changed = changed.filter(|(at, _)| at.as_bytes().starts_with(prefix));
+
         match changed.filter(|(at, _)| stored.as_ref().is_none_or(|(other, _)| *at <= other)) {
             Some((at, pack)) => Ok(Some((at.clone(), Rc::clone(pack)))),
             None => stored

@@ -61,6 +61,7 @@ fn a_profile_has_a_name_addresses_and_a_mailbox_within_limits() {
             mailbox,
         }
     };
+
     let both = |profile: Profile| {
         [
             Body::Profile(profile.clone()),
@@ -115,6 +116,7 @@ fn an_ask_asks_for_something_once_and_says_why_in_a_text_of_some_length() {
         selectors(SELECTORS_MAX)[10..].to_vec(),
     ];
     let more = [rest.clone(), vec!["contact/one-more/city".parse().unwrap()]].concat();
+
     let good = [
         ask(
             one.clone(),
@@ -127,6 +129,7 @@ fn an_ask_asks_for_something_once_and_says_why_in_a_text_of_some_length() {
         ask(first.clone(), rest, 0, 0, purpose()),
     ];
     assert_eq!(reads(good), [true; 3]);
+
     let bad = [
         ask(Vec::new(), Vec::new(), 0, 0, purpose()),
         ask(one.clone(), one.clone(), 0, 0, purpose()),
@@ -136,6 +139,7 @@ fn an_ask_asks_for_something_once_and_says_why_in_a_text_of_some_length() {
         ask(one, Vec::new(), 0, 0, no_purpose()),
     ];
     assert_eq!(reads(bad), [false; 6]);
+
     let answered = |reason| {
         Body::Answered(Answered {
             ask: AskId::from_bytes([2; 16]),
@@ -167,6 +171,7 @@ fn a_grant_lends_something_once_and_for_a_purpose() {
     };
     let most = granted(selectors(SELECTORS_MAX), purpose());
     assert_eq!(reads([granted(selectors(1), purpose()), most]), [true; 2]);
+
     let bad = [
         granted(Vec::new(), purpose()),
         granted(selectors(SELECTORS_MAX + 1), purpose()),
@@ -196,6 +201,7 @@ fn lists_are_neither_empty_nor_too_long() {
             to: at,
         }
     };
+
     let few = |count: usize| {
         let selectors: Vec<u16> = (0..count)
             .map(|number| u16::try_from(number).unwrap())
@@ -218,6 +224,7 @@ fn lists_are_neither_empty_nor_too_long() {
             }),
         ]
     };
+
     let many = |count: usize| {
         let cells = vec![cell.clone(); count];
         [
@@ -275,6 +282,7 @@ fn a_change_of_keys_brings_keys_and_ciphertexts_of_their_one_length() {
         ]
     };
     assert_eq!(reads(steps(PUBLIC_BYTES, CIPHERTEXT_BYTES)), [true; 3]);
+
     for by in [-1, 1] {
         let off = |bytes: usize| bytes.checked_add_signed(by).unwrap();
         assert_eq!(

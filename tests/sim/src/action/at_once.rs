@@ -29,6 +29,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         let fields: Vec<FieldPath> = FIELDS
             .iter()
             .map(|field| field.parse().expect("a field path"))
@@ -36,6 +37,7 @@ impl Actors<'_> {
         let Some(before) = self.rng.pick(&fields).cloned() else {
             return;
         };
+
         let others: Vec<FieldPath> = fields
             .into_iter()
             .filter(|field| *field != before)
@@ -43,6 +45,7 @@ impl Actors<'_> {
         let Some(after) = self.rng.pick(&others).cloned() else {
             return;
         };
+
         let first = self.text();
         let second = self.text();
         let wall = self.world.wall(owner);
@@ -53,6 +56,7 @@ impl Actors<'_> {
                 world.name(peer)
             )
         });
+
         let [wrote_first, took_back, wrote_second, read] = self.commands(
             owner,
             [
@@ -66,6 +70,7 @@ impl Actors<'_> {
                 command::Get::new(vec![Path::Field(after.clone())], None).erase(),
             ],
         );
+
         let [wrote_first, wrote_second] =
             &[wrote_first, wrote_second].map(Done::of::<command::Set>);
         let took_back = took_back.of::<command::RevokePeer>();
@@ -88,12 +93,14 @@ impl Actors<'_> {
                 self.check_copies(owner, path, told, Some(text));
             }
         }
+
         if self.model.is_tampered(owner) {
             return;
         }
         let Some(Ok(_)) = &wrote_second.answer else {
             return;
         };
+
         if let Some(Ok((fields, _))) = &read.answer {
             assert_eq!(
                 text_of(&fields[0].value),
@@ -102,11 +109,13 @@ impl Actors<'_> {
                 self.world.name(owner)
             );
         }
+
         let as_it_was =
             !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
         if took_back.answer.is_none() || !as_it_was {
             return;
         }
+
         for facts in self.given_to(owner, &petname) {
             let places = (0..)
                 .zip(&facts.selectors)
@@ -128,6 +137,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         let there = self
             .model
             .present(owner)
@@ -137,6 +147,7 @@ impl Actors<'_> {
         let Some(path) = self.rng.pick(&there).cloned() else {
             return;
         };
+
         self.say(|world| {
             format!(
                 "{} lends {path} to {}, and removes it",
@@ -153,6 +164,7 @@ impl Actors<'_> {
             mode: Mode::Follow,
             terms: None,
         };
+
         let lend = command::Grant {
             lending,
             lease: None,
@@ -181,6 +193,7 @@ impl Actors<'_> {
         let Some(grant) = self.rng.pick(&going).copied() else {
             return;
         };
+
         self.say(|world| format!("{} takes back {grant}, twice", world.name(owner)));
         let revoke = || {
             command::RevokeGrant {
@@ -194,6 +207,7 @@ impl Actors<'_> {
         for one in &done {
             self.took_back(owner, one);
         }
+
         let times = done
             .iter()
             .filter(|one| matches!(one.answer, Some(Ok(_))))

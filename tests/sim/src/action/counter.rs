@@ -18,6 +18,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(Ok((mut codes, _))) = actors.command(shop, command::Codes {}).answer else {
         return;
     };
+
     if codes.is_empty() {
         let ask = Asking {
             required: vec![
@@ -37,6 +38,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             mode: Mode::Follow,
             terms: None,
         };
+
         let added = actors
             .command(
                 shop,
@@ -50,6 +52,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         codes.extend(added.and_then(Result::ok).map(|(code, _)| code));
     }
     let Some(code) = codes.pop() else { return };
+
     let is_withdrawn = actors.rng.below(4) == 0
         && matches!(
             actors
@@ -62,12 +65,14 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .answer,
             Some(Ok(_))
         );
+
     let Some(scanner) = actors.someone() else {
         return;
     };
     if scanner == shop || !actors.are_apart(scanner, shop) || !actors.are_apart(shop, scanner) {
         return;
     }
+
     actors.say(|world| {
         format!(
             "{} scans the counter code of {}",
@@ -87,6 +92,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     else {
         return;
     };
+
     if view.stage == PairingStage::Comparing {
         let is_trusted = !actors.model.is_tampered(shop);
         assert!(
@@ -94,6 +100,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             "{} took somebody by a withdrawn code",
             actors.world.name(shop)
         );
+
         let words = if actors.rng.below(5) == 0 {
             WordsAre::Different
         } else {

@@ -19,6 +19,7 @@ pub fn act(actors: &mut Actors<'_>) {
     let Some(Ok((ended, _))) = actors.command(node, Tend).answer else {
         return;
     };
+
     for id in ended {
         let done = actors.command(node, command::Forget { peer: id.long() });
         actors.model.look_at_grants(actors.world, node, done.span);
@@ -26,6 +27,7 @@ pub fn act(actors: &mut Actors<'_>) {
     let Some(Ok((devices, _))) = actors.command(node, List).answer else {
         return;
     };
+
     let linked = devices
         .iter()
         .filter(|device| device.state == LinkState::Linked);
@@ -38,6 +40,7 @@ pub fn act(actors: &mut Actors<'_>) {
         actors.say(|world| format!("{} asks its device to take back {grant}", world.name(node)));
         actors.command(node, AskToTakeBack(grant.long()));
     }
+
     let others = actors
         .world
         .nodes
@@ -52,6 +55,7 @@ pub fn act(actors: &mut Actors<'_>) {
             .is_none()
     };
     let others = Vec::from_iter(others.filter(are_strangers));
+
     if let Some(other) = actors.rng.pick(&others).copied()
         && devices.is_empty()
     {

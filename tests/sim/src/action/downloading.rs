@@ -14,6 +14,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(grant) = actors.rng.pick(&held) else {
         return;
     };
+
     let id = DownloadId::random(&mut *actors.rng);
     let purpose = grant.purpose.clone();
     let people = vec![grant.relationship];
@@ -34,6 +35,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     ];
     actors.say(|world| format!("{} downloads {id}", world.name(node)));
     let [_, read] = actors.commands(node, tasks);
+
     if let Some(Ok((people, _))) = read.of::<ReadPeople>().answer {
         people
             .iter()

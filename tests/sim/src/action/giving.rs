@@ -26,6 +26,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else {
             return;
         };
+
         let record: RecordPath = format!("invoice/r{}", self.rng.below(4))
             .parse()
             .expect("a record");
@@ -46,6 +47,7 @@ impl Actors<'_> {
             1 => "invoice/*/total".to_owned(),
             _ => return,
         };
+
         // A person's acceptance changes nothing on the wire. A company refuses the gift unless it
         // accepted beforehand.
         if self.world.runs(peer)
@@ -66,6 +68,7 @@ impl Actors<'_> {
             };
             self.command(peer, decide);
         }
+
         self.say(|world| {
             format!(
                 "{} gives {selector} to {}",
@@ -82,6 +85,7 @@ impl Actors<'_> {
             mode: Mode::Give,
             terms: None,
         };
+
         let done = self.command(
             vendor,
             command::Grant {
@@ -98,6 +102,7 @@ impl Actors<'_> {
         let Some(grant) = self.rng.pick(&held) else {
             return;
         };
+
         self.say(|world| format!("{} gives back {}", world.name(holder), grant.id));
         self.model.given_back.insert(grant.id);
         let done = self.long_job(
@@ -107,6 +112,7 @@ impl Actors<'_> {
                 grant: grant.shown.long(),
             },
         );
+
         if matches!(done.answer, Some(Ok(_))) {
             let kept = grant
                 .live_selectors()

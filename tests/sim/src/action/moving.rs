@@ -19,6 +19,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some((peer, petname)) = actors.peer(seeker) else {
         return;
     };
+
     let Some(inviter) = (if actors.rng.below(3) == 0 {
         actors.someone()
     } else {
@@ -26,10 +27,12 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     }) else {
         return;
     };
+
     let invited = actors.command(inviter, command::Invite::new(Duration::from_secs(1)));
     let Some(Ok(((_, text, _), _))) = invited.answer else {
         return;
     };
+
     actors.say(|world| {
         format!(
             "{} looks for {petname} where {} is",
@@ -44,6 +47,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             peer: petname.clone(),
         },
     );
+
     // A dial and two hellos may each time out, which takes longer than other commands wait.
     let came = (0..2)
         .map(|_| actors.world.awaited(ticket))

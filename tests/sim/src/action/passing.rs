@@ -35,6 +35,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         to: to.clone(),
         reason: String::new(),
     };
+
     let [read] = actors.commands(
         node,
         [ReadPeople {
@@ -44,15 +45,18 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         }
         .erase()],
     );
+
     let Some(Ok((people, _))) = read.of::<ReadPeople>().answer else {
         return;
     };
+
     for loan in people.iter().flat_map(|person| &person.loans) {
         actors.model.downloaded(node, loan);
         // A grant that arrived meanwhile is not among those that were looked up.
         let Some(grant) = held.iter().find(|grant| grant.shown.long() == loan.grant) else {
             continue;
         };
+
         for (record, fields) in &loan.records {
             for (field, _) in fields {
                 let selector = Selector::Field(record.field(field.clone()));

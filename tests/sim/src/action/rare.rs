@@ -58,6 +58,7 @@ impl Actors<'_> {
         let month = 1 + number / 28 % 12;
         let day = Date::parse(&format!("{year}-{month:02}-{:02}", 1 + number % 28))
             .expect("a day of its own");
+
         let values = [
             ("since", Value::Scalar(Scalar::Date(day))),
             (
@@ -83,6 +84,7 @@ impl Actors<'_> {
         ];
         let mut items = Vec::new();
         let mut wrote = Vec::new();
+
         let mut write = |field: &str, text: String, explicit: Option<Type>, input: Input| {
             let path: FieldPath = format!("preference/me/{field}")
                 .parse()
@@ -95,9 +97,11 @@ impl Actors<'_> {
                 input,
             });
         };
+
         for (field, value) in values {
             write(field, text_of(&value), None, Input::Typed(value));
         }
+
         let written = Input::Written {
             text: format!(" {number} "),
             readings: Vec::new(),
@@ -112,6 +116,7 @@ impl Actors<'_> {
                 about: Vec::new(),
             },
         );
+
         if !self.model.is_tampered(node) {
             let stored = wrote
                 .iter()
@@ -126,6 +131,7 @@ impl Actors<'_> {
                 wrote.len()
             );
         }
+
         for (path, text) in wrote {
             self.model.wrote(
                 self.world,
@@ -176,6 +182,7 @@ impl Actors<'_> {
                 )
             })
             .collect();
+
         let item = |(path, text): &(FieldPath, String)| ImportItem {
             about: self.world.about(node, &path.record),
             ..ImportItem::new(
@@ -200,6 +207,7 @@ impl Actors<'_> {
         self.say(|world| format!("{} imports the same twice", world.name(node)));
         let tried = self.command(node, import(true));
         let done = self.command(node, import(false));
+
         for (path, text) in &wrote {
             self.model.wrote(
                 self.world,
@@ -211,6 +219,7 @@ impl Actors<'_> {
                 done.acknowledged(),
             );
         }
+
         let again = self.command(node, import(false));
         if let [Some(tried), Some(done), Some(again)] = [&tried, &done, &again].map(counts) {
             assert_eq!(tried, done, "an import does other things than it said");
@@ -226,6 +235,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         let selectors = ["transaction/*/id", "transaction/*/amount"].into_iter();
         let selectors: Vec<Selector> = selectors
             .map(|selector| selector.parse().expect("a selector"))
@@ -237,6 +247,7 @@ impl Actors<'_> {
                 world.name(peer)
             )
         });
+
         let lending = Lending {
             peer: petname,
             selectors,
@@ -245,6 +256,7 @@ impl Actors<'_> {
             mode: Mode::Follow,
             terms: None,
         };
+
         let done = self.command(
             owner,
             command::Grant {
@@ -260,6 +272,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(owner) else {
             return;
         };
+
         self.say(|world| {
             format!(
                 "{} takes back all from {}",
@@ -275,6 +288,7 @@ impl Actors<'_> {
             },
         );
         self.took_back(owner, &done);
+
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
             // Grants that expire need not be revoked.
             let given = self.given_to(owner, &petname).into_iter();
@@ -293,6 +307,7 @@ impl Actors<'_> {
         let Some((peer, petname)) = self.peer(vendor) else {
             return;
         };
+
         let required = self.selectors(false);
         let optional = self.selectors(true);
         let mode = *self
@@ -304,6 +319,7 @@ impl Actors<'_> {
             .wall(vendor)
             .after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
         self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
+
         let lending = Lending {
             peer: petname,
             selectors: required,
@@ -314,6 +330,7 @@ impl Actors<'_> {
         };
         let reason = Some("to deliver".to_owned());
         let benefit = Some("it comes sooner".to_owned());
+
         self.command(
             vendor,
             command::Ask {
@@ -334,9 +351,11 @@ impl Actors<'_> {
                 page: all(),
             },
         );
+
         let Some(Ok((asks, _))) = done.answer else {
             return;
         };
+
         let open: Vec<_> = asks
             .items
             .into_iter()
@@ -345,6 +364,7 @@ impl Actors<'_> {
         let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else {
             return;
         };
+
         self.say(|world| format!("{} withdraws the ask {ask}", world.name(vendor)));
         self.command(vendor, command::WithdrawAsk { ask });
     }
@@ -356,6 +376,7 @@ impl Actors<'_> {
         let Some((owner, petname)) = self.peer(reader) else {
             return;
         };
+
         self.say(|world| {
             format!(
                 "{} reads a record of {}",
@@ -368,12 +389,14 @@ impl Actors<'_> {
         let Some(Ok((fields, _))) = done.answer else {
             return;
         };
+
         if [reader, owner]
             .iter()
             .any(|node| self.model.is_tampered(*node))
         {
             return;
         }
+
         for field in fields {
             let path: FieldPath = field.path.parse().expect("a field path");
             let wrote = self.model.ever_had(owner, &path, &text_of(&field.value));
@@ -391,6 +414,7 @@ impl Actors<'_> {
         let Some((peer, old)) = self.peer(node) else {
             return;
         };
+
         let new = format!("friend {}", self.number());
         self.say(|world| format!("{} calls {} {new}", world.name(node), world.name(peer)));
         let done = self.command(
@@ -400,6 +424,7 @@ impl Actors<'_> {
                 new,
             },
         );
+
         if matches!(done.answer, Some(Ok(_))) {
             let found = self.command(node, command::Peer { name: old }).answer;
             assert!(
@@ -427,6 +452,7 @@ impl Actors<'_> {
         let Some(other) = self.rng.pick(&strangers).copied() else {
             return;
         };
+
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
         let (inviter, scanner) = if is_reachable {
             (one, other)
@@ -447,6 +473,7 @@ impl Actors<'_> {
         let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else {
             return;
         };
+
         if let Some(third) = others
             .into_iter()
             .find(|third| ![inviter, scanner].contains(third))
@@ -461,6 +488,7 @@ impl Actors<'_> {
                 self.world.name(third)
             );
         }
+
         let (trusting, careful) = if self.rng.below(2) == 0 {
             ((inviter, invited), (scanner, id))
         } else {
@@ -473,6 +501,7 @@ impl Actors<'_> {
                 words: WordsAre::TheSame,
             },
         );
+
         self.command(
             careful.0,
             command::Confirm {
@@ -548,6 +577,7 @@ impl Actors<'_> {
             }
             .erase(),
         ];
+
         for command in shown {
             let words = format!("{command:?}");
             let [done] = self.commands(node, [command]);

@@ -41,6 +41,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .connectors
                 .get(&node)
                 .map(|connector| connector.name);
+
             if let Some(system) = system
                 && !one.is_ours
                 && actors.rng.below(4) > 0
@@ -48,6 +49,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 let part = part(system, one, actors.rng.below(2) == 0);
                 actors.commands(node, [part.erase()]);
             }
+
             let step = *actors.rng.pick(steps).expect("there are steps");
             let explanation = Explanation {
                 ground: "the law on bills".to_owned(),
@@ -58,6 +60,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 step,
                 explanation,
             };
+
             Fulfil {
                 reply,
                 keep: Vec::new(),
@@ -69,6 +72,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             let Some((_, peer)) = actors.peer(node) else {
                 return;
             };
+
             let right = *actors.rng.pick(&RIGHTS).expect("there are rights");
             // Nobody lends invoices, so the model need not know of those that an answer brings.
             let paths =
@@ -98,6 +102,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     });
     erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
     actors.commands(node, [task]);
+
     // Any other record that is gone now breaks I5.
     for path in erasable {
         actors

@@ -13,6 +13,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     else {
         return;
     };
+
     actors.say(|world| format!("the system of {} reads the feed", world.name(node)));
     let connector = actors.model.connectors.entry(node);
     let connector =

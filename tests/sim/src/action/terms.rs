@@ -19,6 +19,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         .expect("there are sets")
         .0
         .to_owned();
+
     let task = match actors.rng.pick(&waiting) {
         Some(one) => {
             let responses = [

@@ -38,6 +38,7 @@ impl Actors<'_> {
                             self.world.copy_of(peer, facts.id, place).0.is_some(),
                             "{name} lacks a key"
                         );
+
                         let text = match text {
                             Some(text) if self.world.may_have(owner, &tag, selector, path) => {
                                 Some(text)
@@ -72,6 +73,7 @@ impl Actors<'_> {
                     .values()
                     .find(|facts| facts.id.to_string() == revoked.grant);
                 let Some(facts) = facts else { continue };
+
                 let places = (0..)
                     .zip(&facts.selectors)
                     .filter(|(_, selector)| revoked.selectors.contains(selector));
@@ -133,6 +135,7 @@ impl Actors<'_> {
                     is_named || !same || back.is_some(),
                     "{name} is not told that {reader} has {named:?} still"
                 );
+
                 let was_back = back.is_some_and(|back| back.done_us < span.begun_us);
                 assert!(
                     !is_named || !was_back,
@@ -194,6 +197,7 @@ impl Actors<'_> {
             else {
                 continue;
             };
+
             let places = (0..)
                 .zip(&facts.selectors)
                 .filter(|(_, selector)| one.selectors.contains(selector));
@@ -220,6 +224,7 @@ impl Actors<'_> {
             if !delivered {
                 continue;
             }
+
             let listens = self
                 .world
                 .known_as(peer, &known.tag)

@@ -20,6 +20,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some((second, _)) = actors.peer(first) else {
         return;
     };
+
     for node in [first, second, first] {
         let command = match actors.world.nodes[node.0].kind {
             _ if !actors.world.runs(node) => None,
@@ -70,6 +71,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
     };
     let found = output(actors, person, wishes::Offers(wish.long()))?;
     let (_, peer) = actors.peer(person)?;
+
     Some(match (actors.rng.pick(&found), actors.rng.below(10)) {
         (Some(offer), 0..5) => {
             actors

@@ -28,6 +28,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             [Checked(check, Found::Named, Listed::default()).erase()],
         );
     }
+
     if let Ok(Some(look)) = actors.world.would_answer(node, restore_key::Due) {
         let is_named = actors.rng.below(3) > 0;
         actors.say(|world| {
@@ -39,6 +40,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         if is_named {
             actors.world.note_fault("a domain confirms a restore");
         }
+
         let company = actors
             .world
             .nodes

@@ -12,6 +12,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some((_, peer)) = actors.peer(node) else {
         return;
     };
+
     let task = match actors.rng.below(8) {
         0 | 1 => Mute {
             peer,

@@ -233,6 +233,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
             );
         }
     }
+
     for grant in open
         .iter()
         .filter(|row| row.table == Table::Grants)
@@ -244,6 +245,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
                 .map(|key| key.as_bytes().to_vec()),
         );
     }
+
     let mut by_bucket: BTreeMap<u8, Vec<SecretKey>> = BTreeMap::new();
     let mut places = Vec::new();
     for key in keys {
@@ -255,6 +257,7 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
         let Some(bucket) = Key::bucket_of(&key) else {
             continue;
         };
+
         let keys = by_bucket
             .entry(bucket)
             .or_insert_with(|| row_keys(loot, bucket));
@@ -275,12 +278,14 @@ fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
     let [kind, id, field] = parts[..] else {
         return Vec::new();
     };
+
     let tag = |parts: &[&str]| hmac16(vault.index_key(), &[parts.join("\0").as_bytes()]);
     let half = |tag: [u8; 16]| *tag.first_chunk::<8>().expect("sixteen bytes hold eight");
     let record = tag(&["record", kind, id]);
     let kind = half(tag(&["kind", kind]));
     let field = half(tag(&["field", field]));
     let mut keys = vec![Key::record(kind, record), Key::tombstone(record)];
+
     // A pack that is gone ended with its bucket, or with a record that has left a tombstone.
     let tombstones = loot
         .rows
@@ -295,6 +300,7 @@ fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
                 .and(last),
         );
     }
+
     for version in 0..u64::from(GUESSES) {
         keys.extend([
             Key::version(record, field, version),

@@ -54,6 +54,7 @@ impl Entries {
                 entries.tags.insert(log, relationship.tag);
             }
         }
+
         for (key, stored) in loot
             .rows
             .iter()
@@ -68,6 +69,7 @@ impl Entries {
             let Some(part) = key.get(25) else {
                 continue;
             };
+
             // A header comes before the other parts of its entry.
             if *part == EntryPart::Header as u8
                 && let Some(header) = stored.first_chunk().and_then(Header::from_bytes)
@@ -77,6 +79,7 @@ impl Entries {
             let Some(log) = entries.logs.get(log).copied() else {
                 continue;
             };
+
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             let entry = entries.entries.entry((log, sequence)).or_default();
             match *part {
@@ -97,6 +100,7 @@ impl Entries {
         else {
             return;
         };
+
         let entry = self
             .entries
             .entry((header.log, header.sequence))
@@ -121,6 +125,7 @@ impl Entries {
                 starts.extend(windows(&row.plain).map(|window| (log, next, window)));
             }
         }
+
         // Bodies have kept keys of their own.
         for row in rows.iter().filter(|row| row.table == Table::EntryKeys) {
             let Some(log) = row.key.get(1..17) else {
@@ -132,11 +137,13 @@ impl Entries {
             let Some(log) = self.logs.get(log).copied() else {
                 continue;
             };
+
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             for key in windows(&row.plain).map(SecretKey::from_bytes) {
                 self.open_one(log, sequence, &key, &key, spoils);
             }
         }
+
         for (log, next, window) in starts {
             let mut chain = ChainValue::from_bytes(window);
             let mut sequence = next;
@@ -169,6 +176,7 @@ impl Entries {
         let Some(previous) = entry.previous else {
             return false;
         };
+
         let opened = |key: &SecretKey, domain, part: &'static [u8], copies: &BTreeSet<Vec<u8>>| {
             let aad = entry_aad(part, &tag, log, sequence, &previous);
             copies
@@ -183,6 +191,7 @@ impl Entries {
             &entry.payloads,
         );
         let Some(plain) = body else { return false };
+
         spoils.plaintexts.push(plain.to_vec());
         spoils
             .plaintexts
@@ -223,6 +232,7 @@ impl Entries {
                 else {
                     return;
                 };
+
                 let there = cells.cells.into_iter().filter(|cell| !cell.gone);
                 for (cell, sealed) in there.zip(payload.cells) {
                     self.cells.push((log, cells.grant, cell, sealed.into_vec()));
@@ -236,6 +246,7 @@ impl Entries {
                 let ServedOutcome::Value { version } = served.outcome else {
                     return;
                 };
+
                 self.keys.insert(payload.key);
                 let selector = served.selector;
                 let record = served.record;

@@ -88,6 +88,7 @@ pub(super) fn listen(
     if loot.draws.is_empty() {
         return;
     }
+
     let sides = sides(relationships);
     let mut hellos = Vec::new();
     let mut requests = Vec::new();
@@ -119,6 +120,7 @@ pub(super) fn listen(
             },
         }
     }
+
     let mut sessions: Vec<(SessionId, SessionKeys)> = Vec::new();
     for side in &sides {
         let drawn = ephemerals(side, &loot.draws);
@@ -138,6 +140,7 @@ pub(super) fn listen(
                         .find_map(|welcome| asked(side, draw, hello, welcome)),
                 );
             }
+
             if hello.route == side.my_route {
                 let mine = welcomes
                     .iter()
@@ -149,6 +152,7 @@ pub(super) fn listen(
             }
         }
     }
+
     spoils.sessions += sessions.len();
     for (id, keys) in &sessions {
         let of_session = requests.iter().filter(|(session, ..)| session == id);
@@ -160,6 +164,7 @@ pub(super) fn listen(
                 .iter()
                 .map(move |counter| keys.open_message(*counter, MessageKind::Answer, sealed))
         });
+
         for plain in asked.chain(told).flatten() {
             spoils.plaintexts.push(plain.to_vec());
             if let Ok(sync) = Sync::decode(&plain) {
@@ -227,6 +232,7 @@ fn asked(
     if first != hello.noise {
         return None;
     }
+
     initiator
         .finish(welcome)
         .ok()
@@ -251,6 +257,7 @@ fn answered(
         &[],
         &mut rng,
     );
+
     answered
         .ok()
         .filter(|(second, _)| second == welcome)

@@ -61,6 +61,7 @@ fn wanted() -> Option<Wanted> {
             _ => return None,
         }
     }
+
     match (seed, seeds) {
         (Some(seed), None) => Some(Wanted::One { seed, trace }),
         (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many {
@@ -108,6 +109,7 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
     let whole = Mutex::new(Report::default());
     let failed = Mutex::new(BTreeMap::new());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
+
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
@@ -119,6 +121,7 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
                     else {
                         return;
                     };
+
                     let mut life = Life::of(seed);
                     life.world.trace.drop_digest();
                     match catch_unwind(AssertUnwindSafe(|| [life.live(), Theft::of(seed).live()])) {
@@ -145,6 +148,7 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
             });
         }
     });
+
     summary(
         count,
         &whole.lock().expect("all threads are done"),
@@ -154,6 +158,7 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
     if failed.is_empty() {
         return ExitCode::SUCCESS;
     }
+
     let seeds: Vec<String> = failed.keys().map(ToString::to_string).collect();
     println!(
         "{} of {count} seeds failed: {}",
@@ -191,6 +196,7 @@ fn summary(seeds: u64, report: &Report, took: Duration) {
             println!("  {times:>8} {kind}");
         }
     }
+
     let took = took.as_secs_f64();
     println!(
         "took {took:.2} s, {:.3} s a seed, {:.4} s a simulated day",

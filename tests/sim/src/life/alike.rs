@@ -29,6 +29,7 @@ impl Life {
         else {
             return;
         };
+
         // A restored home recovers only part of what it lost from the peer's statement.
         let put_back = [one, other]
             .iter()
@@ -40,12 +41,14 @@ impl Life {
         {
             return;
         }
+
         let name = self.world.name(one);
         let peer = self.world.name(other);
         assert_eq!(
             here.own, there.theirs,
             "{peer} has another log of {name} than it wrote"
         );
+
         let shown = &here.shown;
         let theirs = &there.shown;
         assert_eq!(
@@ -58,6 +61,7 @@ impl Life {
             (theirs.theirs_seq, theirs.mine_seq),
             "{name} and {peer}"
         );
+
         if [one, other]
             .iter()
             .all(|node| self.model.had_the_right_time(*node))
@@ -69,6 +73,7 @@ impl Life {
                 shown.last_seen
             );
         }
+
         let differ = self.world.inspect(one, |ours| {
             self.world.inspect(other, |tx| {
                 cases::disagreements((ours, shown.id), (tx, theirs.id))
@@ -80,6 +85,7 @@ impl Life {
             differ.is_empty(),
             "{peer} has all that {name} wrote, and lacks or sees differently: {differ:?}"
         );
+
         for given in here
             .grants
             .iter()
@@ -106,6 +112,7 @@ impl Life {
                     "{name} was told of other uses of {} than {peer} made",
                     given.id
                 );
+
                 // A crash loses the latest counts, and a frequent reader reports some of them an
                 // hour later.
                 let ever_crashed = self.world.stops.iter().any(|(node, _)| *node == other);
@@ -136,6 +143,7 @@ impl Life {
         let Some(wish) = IntentId::whole(id) else {
             return false;
         };
+
         let latest_clock =
             Duration::from_micros(self.world.now_us) + Duration::from_millis(2 * self.wrong_by_ms);
         [person, company]
@@ -158,6 +166,7 @@ impl Life {
             "{name} and {reader} do not agree on whether {} has ended",
             given.id
         );
+
         if given
             .not_after
             .is_none_or(|end| self.world.wall(owner) <= end.after(HEARD_AFTER))
@@ -175,6 +184,7 @@ impl Life {
             "{reader} did not end {}, whose time is over",
             given.id
         );
+
         let cells = self.world.inspect(peer, |tx| {
             let rows = (0..)
                 .zip(&held.selectors)

@@ -43,6 +43,7 @@ impl Life {
         if self.model.is_tampered(node) {
             return;
         }
+
         let now: BTreeSet<FieldPath> = self.world.gifts(node).into_keys().collect();
         let before = self.model.gifts.entry(node).or_default();
         assert!(

@@ -84,6 +84,7 @@ impl Life {
             self.actors().pair(vendor, NodeId(0));
             self.world.settle();
         }
+
         self.world.keep_apart(NodeId(0), vendor);
         self.world.note_fault("two that are never online together");
     }

@@ -57,6 +57,7 @@ pub(super) fn late_reads(world: &mut World, peer: &mut Evil) {
     {
         wanted.extend((0..READS_PER_HOUR + 4).map(|_| live.id));
     }
+
     let first = peer.written(world) + 1;
     for (number, grant) in (0..).zip(wanted) {
         peer.writes(
@@ -70,6 +71,7 @@ pub(super) fn late_reads(world: &mut World, peer: &mut Evil) {
             None,
         );
     }
+
     let entries = peer.entries(world, first..=peer.written(world));
     let message = peer.message(world, entries);
     let met = peer.says(world, &message);
@@ -80,6 +82,7 @@ pub(super) fn late_reads(world: &mut World, peer: &mut Evil) {
         "I1: {} reads on under {late:?}, which is over",
         world.name(peer.node)
     );
+
     for grant in between(world, peer, Direction::Given) {
         let served = grant.reads.served;
         assert!(
@@ -103,9 +106,11 @@ pub(super) fn false_purges(world: &mut World, peer: &mut Evil) {
             }),
             None,
         );
+
         let after = between(world, peer, Direction::Given)
             .into_iter()
             .find(|grant| grant.id == before.id);
+
         // A purge may follow another copy's revocation, so it ends the grant. Values must never go
         // on beside it.
         let is_lent = after.is_some_and(|after| after.ended.is_none() && after.purged_at.is_some());
@@ -132,6 +137,7 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
             });
             peer.tells(world, &body, Some(&keys));
         }
+
         let gone = CellRef {
             selector: 0,
             record: None,
@@ -148,10 +154,12 @@ pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
             None,
         );
     }
+
     // Whatever the victim still holds of it must be readable.
     let Some(petname) = world.petname(peer.victim, peer.node) else {
         return;
     };
+
     for lent in between(world, peer, Direction::Held)
         .into_iter()
         .flat_map(|grant| grant.selectors)
@@ -170,6 +178,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     let Some(mut back) = Evil::comes_back(world, peer.node, peer.victim) else {
         return;
     };
+
     let entries = back.entries(world, 1..=back.written(world));
     let said = Sync {
         have: Vec::new(),
@@ -223,15 +232,18 @@ pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
         };
         world.inject(victim, Channel::Pair, request);
     }
+
     world.run_for(Duration::from_secs(1));
     let name = world.name(victim).to_owned();
     assert!(
         world.known_peers(victim).len() <= known,
         "{name} knows somebody by junk"
     );
+
     let Came::Answer(Ok(((id, _, _), _))) = invited else {
         return;
     };
+
     if let Came::Answer(Ok((all, _))) = world.command(victim, command::CancelInvitations {}) {
         let state = all
             .iter()

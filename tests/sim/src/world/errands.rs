@@ -48,6 +48,7 @@ impl World {
                     );
                     return;
                 }
+
                 let places = boxes
                     .iter()
                     .map(|route| self.contact(from, &route.market, route.to))
@@ -58,6 +59,7 @@ impl World {
                     } else {
                         HEAD_START_US
                     };
+
                 self.plan(
                     wait,
                     Coming::DialledBoxes {
@@ -97,6 +99,7 @@ impl World {
                         bytes: post.clone(),
                     });
                 }
+
                 let event = if is_stored {
                     Event::Stored { outbound_id }
                 } else {
@@ -137,6 +140,7 @@ impl World {
         if !self.is_there(from) {
             return;
         }
+
         let mut read = places
             .iter()
             .filter_map(|place| Some((place, self.reader_of(place)?)));
@@ -159,6 +163,7 @@ impl World {
         let link = self.network.link_through_market(from, to);
         self.markets.links.insert(link, place.clone());
         self.receive(to.node, Event::CalledAtBox { link, serves });
+
         self.receive(
             from.node,
             Event::LinkUp {
@@ -259,6 +264,7 @@ impl World {
         let Ok(Post::Kept { slot, .. }) = Post::read(&posted.bytes) else {
             panic!("a node posts only kept messages")
         };
+
         self.trace.note(self.now_us, &[&posted.bytes]);
         let place = posted.to.clone();
         let index = self.markets.posted.len();
@@ -283,6 +289,7 @@ impl World {
         let Some(posts) = self.markets.boxes.get_mut(&place) else {
             return false;
         };
+
         posts.insert(slot, index);
         self.hand_out_sometime(&place, index);
         !self.befalls(temper.denies, "post stored, and said to be refused")
@@ -319,6 +326,7 @@ impl World {
         if count == 0 {
             return;
         }
+
         let index = usize::try_from(self.chance.below(count)).expect("an index");
         let Posted {
             from, to, bytes, ..
@@ -333,6 +341,7 @@ impl World {
             1 => self.markets.readers.keys().cloned().collect(),
             _ => vec![to.clone()],
         };
+
         let flipped =
             (self.chance.below(4) == 0).then(|| self.chance.below(8 * bytes.len() as u64));
         if let Some(place) = self.chance.pick(&places).cloned() {
@@ -354,10 +363,12 @@ impl World {
         let Some((reader, serves)) = self.reader_of(place) else {
             return;
         };
+
         let mut post = self.markets.posted[index].bytes.clone();
         if let Some(bit) = flipped {
             post[usize::try_from(bit / 8).expect("within the post")] ^= 1 << (bit % 8);
         }
+
         match serves {
             Serves::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
             Serves::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),

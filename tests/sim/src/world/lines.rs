@@ -37,6 +37,7 @@ impl World {
             .waiting
             .insert((from, outbound_id), Waiting { link, given_up });
         let is_stonewalled = link.is_through_market() && self.markets.temper.stonewalls;
+
         let known = match self.network.links.get(&link).copied() {
             Some(known) if !is_stonewalled => known,
             _ => {
@@ -56,6 +57,7 @@ impl World {
         if self.network.is_cut(from.node, to.node) || self.is_lost() {
             return;
         }
+
         let copies = if self.chance.happens(self.network.lines.doubled) {
             2
         } else {
@@ -65,6 +67,7 @@ impl World {
             if copy > 0 {
                 self.note_fault("doubled message");
             }
+
             let wait = self.network.lines.delay_us(&mut self.chance);
             let bytes = bytes.clone();
             self.plan(
@@ -79,6 +82,7 @@ impl World {
                 },
             );
         }
+
         if self.chance.happens(self.network.lines.broken) {
             self.note_fault("broken link");
             self.break_link(link);
@@ -104,10 +108,12 @@ impl World {
             self.strays.keep(exchange, bytes);
             return;
         }
+
         let up = self.network.links.contains_key(&known.link);
         if !up || self.network.is_cut(from.node, known.asker.node) || self.is_lost() {
             return;
         }
+
         let wait = self.network.lines.delay_us(&mut self.chance);
         self.plan(
             wait,
@@ -189,11 +195,13 @@ impl World {
         if !self.is_there(from) {
             return;
         }
+
         let found = to.filter(|to| *to != from.node && self.runs(*to));
         let Some(to) = found else {
             self.receive(from.node, Event::DialFailed { outbound_id });
             return;
         };
+
         if self.network.is_cut(from.node, to) || self.is_lost() {
             let wait = self.chance.between(2_000_000, 10_000_000);
             self.plan(
@@ -205,6 +213,7 @@ impl World {
             );
             return;
         }
+
         let other = self.nodes[to.0].process();
         // Each dial has a key of its own, and so it is a link of its own.
         let link = self.network.link(from, other);
@@ -215,6 +224,7 @@ impl World {
                 origin: Origin(from.node.0 as u64),
             },
         );
+
         self.receive(
             from.node,
             Event::LinkUp {
@@ -245,6 +255,7 @@ impl World {
                 .filter(|((asker, _), one)| *asker == end && one.link == link);
             let outbound_ids: Vec<OutboundId> =
                 waiting.map(|((_, outbound_id), _)| *outbound_id).collect();
+
             for outbound_id in outbound_ids {
                 let wait = self.chance.between(100, 2_000_000);
                 self.plan(
@@ -269,6 +280,7 @@ impl World {
         self.note_fault("cut line");
         let [ours, theirs] =
             [one, other].map(|node| self.network.links_of(self.nodes[node.0].process()));
+
         for link in ours
             .into_iter()
             .filter(|link| one != other && theirs.contains(link))
@@ -305,6 +317,7 @@ impl World {
                 },
             );
         }
+
         self.nodes[id.0].moved += 1;
         for link in self.network.links_of(self.nodes[id.0].process()) {
             self.break_link(link);
@@ -336,6 +349,7 @@ impl World {
         if self.wiretap.is_some() {
             self.published.push((from, bytes.to_vec()));
         }
+
         let mut reached = BTreeSet::from([from]);
         let mut edge = vec![from];
         while let Some(at) = edge.pop() {
@@ -401,6 +415,7 @@ impl World {
                 outbound_id: OutboundId(0),
             },
         );
+
         self.receive(
             to,
             Event::Request {

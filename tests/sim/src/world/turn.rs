@@ -51,6 +51,7 @@ impl Together {
         } else {
             self.overflow = Some(step.writes);
         }
+
         self.replaces_vault |= step
             .effects
             .iter()
@@ -88,6 +89,7 @@ impl World {
         if engine.wake_in(node.now(now_us)) == Some(Duration::ZERO) {
             node.inbox.push_front(Event::Tick);
         }
+
         node.woken_idly = if node.inbox.is_empty() {
             node.woken_idly + 1
         } else {
@@ -99,6 +101,7 @@ impl World {
             self.seed,
             node.name
         );
+
         let mut batch = Together::default();
         let mut count = 0;
         while count < BATCH_EVENTS_MAX && !batch.is_full() {
@@ -109,12 +112,14 @@ impl World {
                 self.nodes[id.0].inbox.push_front(event);
                 break;
             }
+
             batch.posted_us = self.posted_at(&event);
             if self.handle(id, event, &mut batch).is_err() {
                 return;
             }
             count += 1;
         }
+
         if self.finish(id, batch).is_ok() {
             self.plan_next(id);
         }
@@ -141,6 +146,7 @@ impl World {
         if let Some(place) = node.tick_at.take() {
             self.queue.remove(&place);
         }
+
         let node = &mut self.nodes[id.0];
         let Some(engine) = &node.engine else { return };
         let wake_in = engine.wake_in(node.now(now_us));
@@ -164,12 +170,14 @@ impl World {
             let words = format!("{} takes in {}", self.nodes[id.0].name, in_words(&event));
             self.trace.say(now_us, || words);
         }
+
         let node = &mut self.nodes[id.0];
         let now = node.now(now_us);
         if self.trace.is_hashed() {
             self.trace
                 .note(now_us, &[node.name.as_bytes(), in_words(&event).as_bytes()]);
         }
+
         let second = u32::try_from(now_us / 1_000_000 % 1_000).expect("below a thousand");
         node.restless = if node.restless / 1_000_000 == second {
             node.restless + 1
@@ -182,9 +190,11 @@ impl World {
             self.seed,
             node.name
         );
+
         let Some(engine) = &mut node.engine else {
             return Err(Gone);
         };
+
         let view = Overlay::new(&node.disk, &batch.writes);
         match engine.handle(event, now, &mut node.rng, &view) {
             Ok(step) => {
@@ -203,6 +213,7 @@ impl World {
             if writes.is_empty() {
                 continue;
             }
+
             self.boundary(id)?;
             for (key, value) in writes.writes() {
                 self.trace
@@ -214,6 +225,7 @@ impl World {
             }
             self.watch(id, &writes, batch.posted_us.unwrap_or(self.now_us));
         }
+
         for effect in batch.effects {
             self.boundary(id)?;
             self.perform(id, effect)?;
@@ -229,6 +241,7 @@ impl World {
         let Some(engine) = &mut self.nodes[id.0].engine else {
             return;
         };
+
         let vault = engine.vault_mut();
         let found = writes
             .writes()
@@ -274,6 +287,7 @@ impl World {
             let words = format!("{} {}", self.nodes[id.0].name, effect_in_words(&effect));
             self.trace.say(now_us, || words);
         }
+
         match effect {
             Effect::Reply { ticket, outcome } => {
                 if self.trace.is_read() {
@@ -327,12 +341,14 @@ impl World {
                 let Some(engine) = &node.engine else {
                     return Err(Gone);
                 };
+
                 let bytes = engine.vault_bytes(&mut node.rng).to_vec();
                 self.trace.note(now_us, &[&bytes]);
                 if let Err(fault) = node.disk.replace_vault(bytes) {
                     self.faulted(id, fault);
                     return Err(Gone);
                 }
+
                 self.boundary(id)?;
                 let mut batch = Together::default();
                 self.handle(id, Event::VaultReplaced, &mut batch)?;
@@ -383,6 +399,7 @@ impl World {
         let Some(engine) = &mut node.engine else {
             return Err(Gone);
         };
+
         match engine.message_bytes(message, now, &mut node.rng, &node.disk) {
             Ok(bytes) => {
                 self.trace

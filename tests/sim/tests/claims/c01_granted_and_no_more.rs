@@ -64,9 +64,11 @@ impl Life {
         for vendor in &vendors {
             world.expose(*vendor);
         }
+
         for vendor in &vendors {
             world.pair(alice, *vendor);
         }
+
         let allowed = vec![BTreeSet::new(); vendors.len()];
         let chance = TestRng::stream(seed, "grants");
         Self {
@@ -123,6 +125,7 @@ impl Life {
         if selectors.is_empty() {
             return;
         }
+
         let terms = Terms {
             mode,
             ..Terms::default()
@@ -134,6 +137,7 @@ impl Life {
             .iter()
             .filter(|path| selectors.iter().any(|selector| covers(selector, path)));
         let lent: Vec<&str> = lent.copied().collect();
+
         if mode == Mode::Reference {
             // One live read, of a field that is named.
             if let Some(path) = selectors.iter().find(|selector| !selector.contains('*')) {
@@ -150,6 +154,7 @@ impl Life {
                 .collect();
             self.allowed[vendor].extend(texts);
         }
+
         self.grants.push(Lent {
             vendor,
             selectors,
@@ -163,11 +168,13 @@ fn live(seed: u64) -> Life {
     for path in FIELDS {
         life.set(path);
     }
+
     for _ in 0..4 {
         life.lend();
         let path = *life.chance.pick(&FIELDS).unwrap();
         life.set(path);
     }
+
     life.world.settle();
     life
 }
@@ -197,6 +204,7 @@ fn check(life: &Life, search: Search) -> (usize, u64) {
         opened += known.len();
         tries += spoils.tries;
     }
+
     // Each vendor's keys are tried on the other vendors' cells, with the correct AAD.
     for (vendor, spoils_of_vendor) in spoils.iter().enumerate() {
         let keys: Vec<SecretKey> = spoils_of_vendor
@@ -229,6 +237,7 @@ fn a_vendors_whole_state_opens_exactly_what_was_lent() {
         opened += some;
         tries += tried;
     }
+
     println!(
         "40 seeds, 3 vendors each: {opened} values opened, all of them lent; {tries} keys tried on values"
     );
@@ -258,6 +267,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
         world.expose(vendor);
         world.pair(alice, vendor);
     }
+
     world.set(alice, "contact/me/city", "CANARY-city!");
     let live = Terms {
         mode: Mode::Reference,
@@ -266,6 +276,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     world.grant_on(alice, bank, ["contact/me/city"], live);
     world.settle();
     assert_eq!(world.text(bank, alice, "contact/me/city"), "CANARY-city!");
+
     // The shop names the bank's grant, as a modified node could.
     let grant = world.held_grants(bank)[0];
     let before = world.height_of(alice, shop).0;
@@ -276,6 +287,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
+
     let read = Body::Read(Read {
         grant,
         selector: 0,
@@ -291,6 +303,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
         world.height_of(alice, shop).0 > before,
         "the shop's words have to arrive for this to say something"
     );
+
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Everything);
     assert!(spoils.sessions > 0 && !spoils.knows("CANARY-city!"));
     assert!(plunder(&world.loot(bank, Vec::new()), Search::Keys).knows("CANARY-city!"));

@@ -58,6 +58,7 @@ fn no_byte_can_be_changed_added_or_taken_away() {
                     .as_slice(),
                 plain
             );
+
             let refuses = |sealed: &[u8], aad: &[u8], domain| {
                 assert!(
                     open(&key, domain, aad, sealed, padding).is_err(),
@@ -71,17 +72,20 @@ fn no_byte_can_be_changed_added_or_taken_away() {
                 refuses(&flipped, &aad, Domain::Cell);
                 flips += 1;
             }
+
             for place in 0..aad.len() {
                 let mut other = aad.clone();
                 other[place] ^= 0x80;
                 refuses(&sealed, &other, Domain::Cell);
                 flips += 1;
             }
+
             refuses(&sealed, &aad[1..], Domain::Cell);
             refuses(&[sealed.as_slice(), &[0]].concat(), &aad, Domain::Cell);
             for shorter in 0..sealed.len().min(200) {
                 refuses(&sealed[..shorter], &aad, Domain::Cell);
             }
+
             for domain in Domain::ALL
                 .into_iter()
                 .filter(|domain| *domain != Domain::Cell)

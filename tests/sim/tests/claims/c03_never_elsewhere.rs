@@ -30,6 +30,7 @@ fn of_all_places_a_cell_opens_in_its_own() {
     .map(|selector| selector.parse().unwrap())
     .collect();
     let mut places = BTreeSet::new();
+
     for number in 0u32..1_024 {
         let bit = |place: u32| u8::try_from(number >> place & 1).unwrap();
         let selector = &selectors[usize::from(bit(0) + 2 * bit(1))];
@@ -46,6 +47,7 @@ fn of_all_places_a_cell_opens_in_its_own() {
         };
         places.insert(place.aad());
     }
+
     // Without a record its bit says nothing.
     assert_eq!(places.len(), 4 * 3 * 64, "each place has an AAD of its own");
     let mut rng = TestRng::stream(3_000, "places");
@@ -141,6 +143,7 @@ fn a_holder_refuses_a_cell_that_was_moved_and_shows_what_it_had() {
         for (path, text) in [("city", "Paris"), ("street", "3 rue des Lilas")] {
             world.set(alice, &format!("contact/me/{path}"), text);
         }
+
         world.set(alice, "transaction/1/amount", "1");
         let lent = [
             "contact/me/city",
@@ -159,6 +162,7 @@ fn a_holder_refuses_a_cell_that_was_moved_and_shows_what_it_had() {
         send_moved(&mut world, alice, "shop", &city.0, reference);
         world.start(alice);
         world.run_for(Duration::from_secs(120));
+
         for (path, text) in [("city", "Paris"), ("street", "3 rue des Lilas")] {
             assert_eq!(
                 world.text(shop, alice, &format!("contact/me/{path}")),

@@ -64,6 +64,7 @@ fn write_all(world: &mut World, values: &mut Values, alice: NodeId, when: &str) 
     ] {
         values.write(world, alice, when, path);
     }
+
     values.write(
         world,
         alice,
@@ -85,9 +86,11 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         for vendor in [shop, bank] {
             world.expose(vendor);
         }
+
         for vendor in [shop, bank, gym] {
             world.pair(alice, vendor);
         }
+
         write_all(&mut world, &mut values, alice, "before");
         let grants = [shop, bank, gym].map(|vendor| world.grant(alice, vendor, LENT));
         world.settle();
@@ -99,6 +102,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
         for grant in &grants[..2] {
             world.revoke(alice, grant);
         }
+
         world.settle();
         write_all(&mut world, &mut values, alice, "after");
         // A node that never heard of the revocation asks again.
@@ -119,6 +123,7 @@ fn two_revoked_vendors_pooling_all_they_ever_had_open_nothing_that_was_written_l
             "seed {seed}: the attacker is too weak"
         );
         assert_eq!((known("after"), known("later")), (0, 0), "seed {seed}");
+
         // The third vendor still follows, so all of these values were on the wire.
         assert_eq!(
             world.text(gym, alice, "contact/me/city"),
@@ -153,6 +158,7 @@ fn what_was_lent_and_not_yet_delivered_when_it_was_taken_back_never_arrives() {
             payloads, 0,
             "{mode:?}: what lay ready goes in the step that takes back"
         );
+
         world.start(shop);
         world.run_for(Duration::from_secs(400));
         let spoils = plunder(&world.loot(shop, Vec::new()), Search::Everything);
@@ -171,6 +177,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
     for path in ["contact/me/city", "transaction/1/amount"] {
         world.set(alice, path, "CANARY!");
     }
+
     world.stop(shop);
     world.settle();
     let grant = world.grant(alice, shop, ["contact/me/city", "transaction/*/amount"]);
@@ -182,6 +189,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
             .filter(|key| Table::of(key) == Some(table))
             .count()
     };
+
     let payloads = |world: &World| {
         let entries = world.nodes[alice.0]
             .disk
@@ -191,6 +199,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
         entries.filter(|key| key.last() == Some(&2)).count()
     };
     assert_eq!((rows(&world, Table::FieldKeys), payloads(&world)), (2, 1));
+
     world.revoke(alice, &grant);
     // At the moment of the answer, before anything else ran.
     assert_eq!(
@@ -201,6 +210,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
         ),
         (0, 0, 0)
     );
+
     world.settle();
     assert_eq!(
         (rows(&world, Table::Due), rows(&world, Table::Flights)),
@@ -298,9 +308,11 @@ fn the_next_epochs_key_follows_from_nothing_that_was_there_before() {
         if by_rekey {
             world.run_for(Duration::from_secs(31 * 86_400));
         }
+
         world.set(alice, "contact/me/city", "Lyon");
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
+
         let after = plunder(&world.stolen_disk(shop), Search::Keys).keys;
         let fresh: BTreeSet<[u8; 32]> = after.difference(&before).copied().collect();
         assert!(!fresh.is_empty(), "no fresh key, rekey {by_rekey}");

@@ -48,11 +48,13 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
         acknowledged || victim_is_owner,
         "boundary {boundary}: {came:?}"
     );
+
     world.run_for(Duration::from_secs(30));
     let crashed = world.stops.contains(&(victim, Stopped::Crashed));
     if !crashed {
         return None;
     }
+
     world.start(victim);
     if acknowledged {
         // At once, before anybody else was heard.
@@ -62,6 +64,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
             "boundary {boundary}"
         );
     }
+
     let revoked = world.grant_of(alice, &grant).state == GrantState::Revoked;
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(Duration::from_secs(400));
@@ -78,6 +81,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
             Purge::Confirmed,
             "boundary {boundary}"
         );
+
         for table in [Table::Cells, Table::FieldKeys] {
             let left = world.nodes[shop.0]
                 .disk
@@ -94,6 +98,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
             "boundary {boundary}: not done is not done"
         );
     }
+
     world.verify(alice);
     world.verify(shop);
     Some(acknowledged)
@@ -112,6 +117,7 @@ fn whenever_the_owner_crashes_what_it_answered_holds() {
             }
         }
     }
+
     println!("{crashes} crashes of the owner, {acknowledged} after its answer");
     assert!(
         crashes > 5 && acknowledged > 1 && acknowledged < crashes,
@@ -145,13 +151,16 @@ fn a_disk_that_refuses_the_revocation_leaves_it_unanswered() {
             },
         );
         assert!(matches!(came, Came::NodeStopped), "{refused:?}: {came:?}");
+
         world.start(alice);
         world.run_for(Duration::from_secs(400));
         let revoked = world.grant_of(alice, &grant).state == GrantState::Revoked;
         assert_eq!(revoked, refused == Refused::FailedAndKept);
+
         if !revoked {
             world.revoke(alice, &grant);
         }
+
         world.run_for(Duration::from_secs(400));
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     }

@@ -82,6 +82,7 @@ fn overheard(seed: u64) -> Overheard {
         world.set(alice, "contact/me/city", text);
         world.settle();
     }
+
     world.revoke(alice, &grant);
     world.settle();
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Keys);
@@ -102,6 +103,7 @@ fn overheard(seed: u64) -> Overheard {
         heads.len(),
         entries.len()
     );
+
     Overheard {
         world,
         alice,
@@ -127,6 +129,7 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             world.crash(shop);
             world.start(shop);
         }
+
         let (next, known) = their_log(&mut world, shop, "alice");
         let mut lower = 0;
         let mut old = 0;
@@ -141,6 +144,7 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             }
             assert_eq!(written, 0);
         }
+
         for entry in &entries {
             let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| {
                 log::receive(tx, alice, entry)
@@ -148,11 +152,13 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             assert!(matches!(came, Ok(Received::Known)), "{came:?}");
             assert_eq!(written, 0);
         }
+
         println!(
             "{lower} lower heads, {old} old ones, {} entries: nothing moved",
             entries.len()
         );
         assert!(lower > 3, "{lower}");
+
         let (still, head) = their_log(&mut world, shop, "alice");
         assert!(still == next && head >= known, "{known:?} {head:?}");
         assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
@@ -171,6 +177,7 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
     let newest = heads.last().expect("there are heads");
     let bytes = serde_json::to_vec(newest).expect("a head is plain data");
     let mut head: serde_json::Value = serde_json::from_slice(&bytes).expect("it was just written");
+
     for field in ["sequence", "at", "until"] {
         let number = head["head"][field].as_u64().expect("a number");
         head["head"][field] = (number + 1).into();
@@ -184,6 +191,7 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
         );
         head["head"][field] = number.into();
     }
+
     let entry = entries.last().expect("there are entries");
     for place in 0..entry.header.len() + entry.signature.len() + entry.body.len() {
         let mut forged = entry.clone();
@@ -194,6 +202,7 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
             place if place < header + signature => forged.signature[place - header] ^= 1,
             place => forged.body[place - header - signature] ^= 1,
         }
+
         let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| {
             log::receive(tx, alice, &forged)
         });
@@ -221,12 +230,14 @@ fn frames_replayed_on_every_line_change_nothing() {
         .cloned()
         .collect();
     assert!(frames.len() > 10);
+
     for restart in [false, true] {
         if restart {
             world.crash(shop);
             world.start(shop);
             world.run_for(Duration::from_secs(400));
         }
+
         let before = (
             their_log(&mut world, shop, "alice").0,
             their_log(&mut world, alice, "shop").0,
@@ -241,6 +252,7 @@ fn frames_replayed_on_every_line_change_nothing() {
             }
             world.run_for(Duration::from_millis(50));
         }
+
         // Answers to the stranger are recorded as sent to the node itself. None may show that a
         // replayed message was opened.
         let answers = world
@@ -255,18 +267,21 @@ fn frames_replayed_on_every_line_change_nothing() {
             )
         });
         assert_eq!(opened.count(), 0, "a replayed message was taken");
+
         world.run_for(Duration::from_secs(400));
         let after = (
             their_log(&mut world, shop, "alice").0,
             their_log(&mut world, alice, "shop").0,
         );
         assert_eq!(before, after, "no entry came of it");
+
         for node in [alice, shop] {
             assert_eq!(world.grant_of(node, &grant).state, GrantState::Revoked);
         }
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
     }
+
     println!(
         "{} frames, each over two lines, before and after a restart",
         frames.len()
@@ -301,6 +316,7 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
     );
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
+
     let now = their_log(&mut world, shop, "alice");
     assert!(now.0 >= known.0 && now.1 >= known.1, "{known:?} {now:?}");
     assert_eq!(
@@ -308,10 +324,12 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
         PeerState::Frozen,
         "the owner learns that its home is old"
     );
+
     for crash in [alice, shop] {
         world.crash(crash);
         world.start(crash);
     }
+
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     assert_eq!(
@@ -334,6 +352,7 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
+
     // The other copy of the home goes its own way, unseen, and is longer when it is seen.
     world.stop(alice);
     world.stop(shop);
@@ -344,6 +363,7 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
         let other = world.grant(alice, shop, ["contact/me/name"]);
         world.revoke(alice, &other);
     }
+
     world.start(shop);
     world.run_for(Duration::from_secs(600));
     for restart in [false, true] {
@@ -355,6 +375,7 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
     }
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris", "Lyon"]);
+
     let (their_key, proofs) = proofs(&mut world, shop);
     assert_eq!(proofs.len(), 1);
     for proof in proofs {
@@ -375,6 +396,7 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
         assert_ne!(first.hash(), second.hash());
         assert!(first.sequence == second.sequence || second.previous != first.hash());
     }
+
     world.forget(shop, alice);
     world.revoke(alice, &grant);
 }
@@ -394,6 +416,7 @@ fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<
         logs,
         BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()])
     );
+
     (
         relationship.their_key(),
         rows.into_iter().map(|(_, proof)| proof).collect(),
@@ -414,6 +437,7 @@ fn a_lease_that_is_over_stays_over_through_restarts_until_the_owner_is_heard() {
     world.stop(alice);
     let begun = world.now_us;
     let mut last_read = begun;
+
     for _ in 0..30 {
         world.run_for(Duration::from_secs(4));
         if world.read(shop, alice, "contact/me/city").is_ok() {
@@ -422,6 +446,7 @@ fn a_lease_that_is_over_stays_over_through_restarts_until_the_owner_is_heard() {
         world.crash(shop);
         world.start(shop);
     }
+
     let read_for = Duration::from_micros(last_read - begun);
     println!("read for {read_for:?} after the owner was last heard, under a lease of 60 s");
     assert!(
@@ -432,6 +457,7 @@ fn a_lease_that_is_over_stays_over_through_restarts_until_the_owner_is_heard() {
         world.refused(shop, alice, "contact/me/city"),
         Code::LeaseOver
     );
+
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");

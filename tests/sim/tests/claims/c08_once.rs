@@ -56,6 +56,7 @@ fn of_a_thousand_racing_scanners_one_begins_and_the_owner_learns_of_the_others()
                 world.run_for(Duration::from_secs(1));
             }
         }
+
         world.run_for(Duration::from_secs(10));
         let tried = world.pairing(alice, id, PairingStage::Open).others_tried;
         let (begun, used, expired) = answers(&world, alice);
@@ -84,12 +85,14 @@ fn nor_does_it_work_again_after_a_crash_at_any_boundary_or_its_end() {
             world.inject(alice, Channel::Pair, message.clone());
             world.run_for(Duration::from_millis(20));
         }
+
         crashes += u32::from(!world.runs(alice));
         world.start(alice);
         for message in &messages[10..20] {
             world.inject(alice, Channel::Pair, message.clone());
             world.run_for(Duration::from_millis(20));
         }
+
         let (begun, ..) = answers(&world, alice);
         assert!(begun <= 1, "boundary {boundary}: {begun} scanners began");
         world.run_for(Duration::from_secs(300));

@@ -31,6 +31,7 @@ fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
     let theirs = known(&mut world, shop, "alice");
     assert_eq!(ours.tag, theirs.tag);
     assert_eq!(ours.side.role(), theirs.side.role().other());
+
     for (one, other) in [(&ours, &theirs), (&theirs, &ours)] {
         assert_eq!(one.their_key(), other.my_key());
         assert_eq!(one.their_static, other.agreement().public());
@@ -100,6 +101,7 @@ fn a_code_whose_bundle_is_another_ones_pairs_with_nobody() {
     let (real, secrets) = invitation(&mut rng);
     let (_, other_secrets) = invitation(&mut rng);
     assert!(Inviter::begin(&real, other_secrets, &mut rng).is_err());
+
     // Nor with an answer that was changed on the way.
     let (scanner, first) =
         Scanner::start(&real, BundleSecrets::generate(&mut rng), &mut rng).unwrap();

@@ -120,6 +120,7 @@ fn samples() -> Vec<Vec<u8>> {
     for node in [alice, shop] {
         world.expose(node);
     }
+
     world.pair(alice, shop);
     for (path, text) in [
         ("contact/me/city", "Paris"),
@@ -128,6 +129,7 @@ fn samples() -> Vec<Vec<u8>> {
     ] {
         world.set(alice, path, text);
     }
+
     let ask = world.ask(shop, alice, &["contact/me/city"], &["contact/me/street"]);
     world.settle();
     world.answer_ask(alice, &ask, &["contact/me/city"]);
@@ -146,6 +148,7 @@ fn samples() -> Vec<Vec<u8>> {
     world.revoke(alice, &grant);
     world.settle();
     let (_, text) = world.invitation(alice);
+
     let mut samples: Vec<Vec<u8>> = world
         .wiretap
         .iter()
@@ -166,6 +169,7 @@ fn samples() -> Vec<Vec<u8>> {
             .filter(|(key, _)| key[0] == b'L' && key[25] == 0);
         samples.extend(rows.map(|(_, stored)| stored[..Header::BYTES].to_vec()));
     }
+
     let bodies: Vec<Vec<u8>> = samples
         .iter()
         .filter_map(|sample| WireBody::decode(sample).ok())
@@ -177,6 +181,7 @@ fn samples() -> Vec<Vec<u8>> {
         .filter_map(|sample| Sync::decode(sample).ok())
         .collect();
     samples.extend(syncs.iter().flat_map(|sync| &sync.heads).map(Coded::encode));
+
     // A run rarely or never exposes these: each kind of body, hints, and the bundle, which is
     // always sealed.
     samples.extend(published(
@@ -189,6 +194,7 @@ fn samples() -> Vec<Vec<u8>> {
         "cases",
         "hint",
     ));
+
     samples.push(
         BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle"))
             .bundle()
@@ -234,9 +240,11 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
     for sample in &samples {
         check(&decoders, sample, &mut decoded);
     }
+
     for ((name, _), decoded) in decoders.iter().zip(&decoded) {
         assert!(*decoded > 0, "no sample of {name}");
     }
+
     let mut rng = TestRng::stream(11_001, "changes");
     let pick = |rng: &mut TestRng, length: usize| {
         usize::try_from(rng.below(u64::try_from(length.max(1)).unwrap())).unwrap()
@@ -281,6 +289,7 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
                 }
             }
         }
+
         check(&decoders, &bytes, &mut still);
         cases += 1;
     }
@@ -302,6 +311,7 @@ fn random_bytes_of_all_sizes_are_refused_quietly() {
             .map(|_| u8::try_from(rng.below(256)).unwrap())
             .collect();
         bytes.resize(usize::try_from(length).unwrap(), 1);
+
         // Most would stop at the version.
         if round % 2 == 0 && bytes.len() > 2 {
             bytes[..2].copy_from_slice(&[1, 0]);

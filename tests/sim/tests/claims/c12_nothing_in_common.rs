@@ -72,21 +72,26 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     let loot = world.loot(vendor, vec![older]);
     let spoils = plunder(&loot, Search::Keys);
     assert!(spoils.sessions > 0 && !spoils.cells.is_empty());
+
     let mut pool = Windows::new();
     for plain in &spoils.plaintexts {
         windows(plain, &mut pool);
     }
+
     for (key, stored) in &loot.rows {
         windows(key, &mut pool);
         windows(stored, &mut pool);
     }
+
     for (cell, plain) in &spoils.cells {
         windows(&cell.sealed, &mut pool);
         windows(plain, &mut pool);
     }
+
     for key in &spoils.keys {
         windows(key, &mut pool);
     }
+
     let frames = world
         .wiretap
         .iter()
@@ -95,6 +100,7 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     for frame in frames {
         windows(&frame.bytes, &mut pool);
     }
+
     let tags = tags(world, vendor);
     let mut hints = 0;
     for (_, hint) in world
@@ -106,6 +112,7 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
         hints += 1;
     }
     assert!(hints > 0, "nobody hinted");
+
     for tag in tags {
         windows(&tag, &mut pool);
     }
@@ -146,6 +153,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
             Role::Scanner => world.pair(vendor, person),
         }
     }
+
     for vendor in vendors {
         world
             .outcome(vendor, Sets::Accept(vec![TERMS.to_owned()]))
@@ -163,6 +171,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
             .expect("they are paired");
         world.run_for(Duration::from_millis(20_700));
     }
+
     // Values' times travel in whole seconds: the same ones in both worlds.
     world.run_for(Duration::from_micros(1_000_000_000 - world.now_us));
     world.set(person, "contact/me/city", "a value that both were lent");
@@ -173,6 +182,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
             "another value that both were lent",
         );
     }
+
     world.run_for(Duration::from_micros(1_010_000_000 - world.now_us));
     let grants = vendors.map(|vendor| {
         world.run_for(Duration::from_millis(700));
@@ -185,6 +195,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
             "a value that both were lent"
         );
     }
+
     world.run_for(Duration::from_micros(1_100_000_000 - world.now_us));
     world.set(
         person,
@@ -192,10 +203,12 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
         "a newer value that both were lent",
     );
     world.settle();
+
     // Away and back, so that hints and new sessions are among it.
     for vendor in vendors {
         world.stop(vendor);
     }
+
     // A line that broke is noticed: from then on there are hints.
     world.run_for(Duration::from_secs(70));
     world.set(
@@ -207,15 +220,18 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
         world.start(vendor);
         world.run_for(Duration::from_millis(1_300));
     }
+
     world.run_for(Duration::from_secs(400));
     world.remove(person, "transaction/an-id-that-is-not-lent-1");
     world.settle();
+
     // Purging will rotate them away.
     let vaults = vendors.map(|vendor| (vendor, world.nodes[vendor.0].vault()));
     for grant in grants {
         world.run_for(Duration::from_millis(900));
         world.revoke(person, &grant);
     }
+
     world.settle();
     (world, vaults)
 }
@@ -323,6 +339,7 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
         alike += usize::from(one == other);
         seen.extend([one, other]);
     }
+
     println!(
         "{PERSONS} persons, {} mailboxes, {alike} times the same",
         seen.len()
@@ -357,6 +374,7 @@ fn a_lent_column_tells_no_record_id() {
         assert!(spoils.knows("another value that both were lent"));
         assert!(!spoils.knows("an-id-that-is-not-lent"));
     }
+
     let frames = world
         .wiretap
         .iter()

@@ -48,6 +48,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     let mut rng = node.rng.clone();
     let relationship =
         Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
+
     // Alice invited, the shop hints: not from the inviter.
     let key = relationship.hint_key();
     let mut chance = TestRng::stream(15_001, "junk");
@@ -75,6 +76,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
             bytes
         })
         .collect();
+
     let ((), peak, left) = memory_of(|| {
         for bytes in &junk {
             let (effects, writes) = hear(&mut world, alice, bytes.clone());
@@ -86,6 +88,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
         left <= LEFT_MAX_BYTES && peak <= 4 * LEFT_MAX_BYTES,
         "{peak} {left}"
     );
+
     // Written five minutes ago, and one that says that it will be good for longer than hints are.
     for at_ms in [
         now.wall.as_millis() - 300_000,
@@ -98,6 +101,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
         );
         assert!(effects.is_empty(), "{effects:?}");
     }
+
     let honest = hint::encode(&key, false, now.wall);
     let (effects, _) = hear(&mut world, alice, honest.clone());
     assert!(
@@ -106,6 +110,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
             .any(|effect| matches!(effect, Effect::Dial { .. })),
         "{effects:?}"
     );
+
     // The same relationship hints again and again: one sync a minute, whatever the number.
     let ((), _, left) = memory_of(|| {
         for later in (1..=10_000).map(Duration::from_millis) {

@@ -58,6 +58,7 @@ fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
         },
     );
     let mut texts = Vec::new();
+
     for one in &listing.items {
         let waits = one
             .fields
@@ -65,6 +66,7 @@ fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
             .filter(|(field, _)| one.waiting.contains(field));
         texts.extend(waits.map(|(_, view)| text_of(&view.value)));
     }
+
     texts.sort();
     texts
 }
@@ -93,6 +95,7 @@ fn answered_access(world: &mut World, alice: NodeId, shop: NodeId) {
         step: Step::Done,
         explanation,
     };
+
     world
         .outcome(
             shop,
@@ -160,6 +163,7 @@ fn a_star_takes_no_gift_that_waits_and_no_later_yes_widens_it() {
             .collect::<Vec<_>>(),
         ["5", "own"]
     );
+
     world.grant(alice, bank, selectors);
     accept(&mut world, alice, "shop", "invoice");
     world.set(shop, "invoice/7/total", "13");
@@ -220,6 +224,7 @@ fn a_company_refuses_a_gift_and_says_so_until_it_has_accepted_that_giver_and_kin
             .iter()
             .all(|grant| grant.given_back)
     );
+
     world.grant_on(bank, shop, [TOTALS], GIFT);
     assert!(waiting(&mut world, shop).is_empty());
     assert_eq!(world.gifts(shop).len(), 1);
@@ -239,9 +244,11 @@ fn after_a_no_the_gift_stays_apart_and_a_new_one_is_refused() {
         (unwanted.len(), waiting(&mut world, alice)),
         (1, vec!["12".to_owned()])
     );
+
     let again = world.grant_on(shop, alice, ["invoice/7/total"], GIFT);
     assert_eq!(waiting(&mut world, alice), ["12"]);
     assert!(world.grant_of(shop, &again).given_back);
+
     for kind in ["renewal", "answer_file", "waiting_document", "rule"] {
         let refusal = world
             .outcome(alice, decide("shop", kind, true))

@@ -50,6 +50,7 @@ impl Live {
         for id in ["one", "two"] {
             world.set(alice, &format!("transaction/{id}/amount"), "12");
         }
+
         let live = || Terms {
             mode: Mode::Reference,
             ..Terms::default()
@@ -66,6 +67,7 @@ impl Live {
         world.remove(alice, "transaction/two");
         world.settle();
         let given = world.stored_grants(alice, Direction::Given);
+
         let grants = named.map(|name| {
             given
                 .iter()
@@ -108,6 +110,7 @@ impl Live {
         let Met::Answer(answer) = evil.says(world, &message) else {
             panic!("real keys are answered")
         };
+
         let frames = world.wiretap.iter().flatten();
         let line_bytes = frames
             .filter(|frame| frame.is_answer)
@@ -150,6 +153,7 @@ fn within_a_column_a_record_that_is_not_there_is_like_one_that_was_removed_or_is
     let absent = Live::begin().asks(own, 1, Some(Pseudonym::from_bytes([7; 16])));
     assert_ne!(served, absent, "one that is there is served");
     assert_eq!(absent.entries.len(), 1);
+
     for other in [removed, to_the_bank] {
         assert_eq!(Live::begin().asks(own, 1, other), absent);
     }
@@ -189,6 +193,7 @@ fn a_hello_under_a_route_that_never_was_is_like_one_under_a_route_that_is_closed
             .unwrap()
     };
     let open = route(&world);
+
     let hello = |world: &mut World, route: RouteId| {
         let request = SessionRequest::Hello {
             route,
@@ -201,9 +206,11 @@ fn a_hello_under_a_route_that_never_was_is_like_one_under_a_route_that_is_closed
     };
     let unknown = hello(&mut world, RouteId::from_bytes([8; 16]));
     assert_eq!(hello(&mut world, open), unknown);
+
     world.forget(alice, shop);
     world.settle();
     assert_eq!(hello(&mut world, open), unknown);
+
     let junk = SessionRequest::Sealed {
         session: SessionId([3; 16]),
         counter: 0,

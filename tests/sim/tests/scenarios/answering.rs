@@ -112,6 +112,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
     ];
     let mut world = World::seeded(2_201);
     let shop = world.vendor("shop");
+
     for number in 0..50 {
         let name = format!("c{number}");
         let person = world.person_behind_nat(&name);
@@ -124,6 +125,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
             ("profile", "risk", "risk"),
             ("profile", "risk.concluded", "criteria"),
         ];
+
         for (kind, field, mark) in KINDS
             .map(|kind| (kind, "note", kind))
             .into_iter()
@@ -137,6 +139,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
             );
         }
     }
+
     world.set(shop, "order/stock/note", "#nobody");
     world.set_about(shop, "order/prices/note", "#everybody", "everybody");
     let [her, porter, prier] = ["c17", "c18", "c19"].map(|name| world.named(name).unwrap());
@@ -149,6 +152,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
             ..Terms::default()
         },
     );
+
     for (person, right, paths) in [
         (her, Right::Access, &[][..]),
         (porter, Right::Port, &[]),
@@ -157,6 +161,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
         let id = ask(&mut world, person, "shop", right, paths);
         done(&mut world, shop, id);
     }
+
     let of = |name: &str, more: &[&str]| {
         KINDS
             .iter()
@@ -170,6 +175,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
     );
     assert_eq!(marks(&world, porter), of("c18", &["lent", "column"]));
     assert!(world.gifts(prier).is_empty());
+
     let hers = world.gifts(her);
     let values_of = |kind: &str| {
         let of_kind = hers
@@ -193,6 +199,7 @@ fn of_fifty_customers_one_gets_all_that_is_hers_and_keeps_it() {
         1,
         "what was given is not there twice"
     );
+
     world.revoke(shop, &gift);
     world.forget(shop, her);
     world.settle();
@@ -297,6 +304,7 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
         if has_left {
             world.forget(alice, shop);
         }
+
         let access = ask(&mut world, alice, "shop", Right::Access, &[]);
         let erase = ask(&mut world, alice, "shop", Right::Erase, &[]);
         let before = backup(&world, alice);
@@ -312,6 +320,7 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
             world.outcome(shop, answer(erase, Step::Done, &[])),
             Err(Refusal::AskerInDoubt { .. })
         ));
+
         both_are_off(&mut world, [shop, alice], 2);
         assert_eq!(marks(&world, alice).len(), 0);
         both_are_off(&mut world, [shop, alice], 1);
@@ -332,6 +341,7 @@ fn a_restored_company_still_delivers_and_finds_an_undone_erasure_in_its_queue() 
         world.put_back(shop, answered);
         both_are_off(&mut world, [shop, alice], 0);
         assert_eq!(marks(&world, alice).len(), 0);
+
         world.believe(alice, shop);
         assert_eq!(marks(&world, alice).len(), 1);
         let early = backup(&world, shop);
@@ -437,6 +447,7 @@ fn one_change_of_address_reaches_three_companies() {
     });
     world.forget(alice, gym);
     world.set(alice, "contact/me/city", "Lyon");
+
     for (company, name) in [(bank, "bank"), (gym, "gym")] {
         let id = ask(
             &mut world,
@@ -450,6 +461,7 @@ fn one_change_of_address_reaches_three_companies() {
             "Paris",
             "the company decides"
         );
+
         done(&mut world, company, id);
         assert_eq!(
             ["contact/17/city", "contact/me/city"].map(|path| world.own(company, path)),
@@ -487,6 +499,7 @@ fn a_record_of_an_answer_is_corrected_under_the_companys_name_for_it() {
         .path;
     world.set(alice, &path, "#table");
     world.set(alice, "order/mine/item", "#which one?");
+
     for (right, paths) in [
         (Right::Access, &[][..]),
         (Right::Rectify, &[&path, "order/mine"]),
@@ -511,6 +524,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
         value: Value::text("#buy"),
     }]);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
+
     evil.changes(&mut world, |tx, peer| {
         let asked = (1..9).filter_map(|at| log::kept(tx, peer, peer.their_log, at).unwrap());
         let key: AnswerKey = asked
@@ -523,6 +537,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
             .last()
             .unwrap();
         let other = AnswerKey(XWingSecret::from_bytes(&[1; 32]).public().to_vec());
+
         let [right, wrong] = [key, other].map(|key| {
             contents
                 .seal(
@@ -536,6 +551,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
                 )
                 .unwrap()
         });
+
         for (request, payload) in [(access, wrong), (erase, contents.encode())] {
             let part = Part {
                 request,
@@ -549,6 +565,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
                 at: tx.wall(),
                 explanation: Explanation::default(),
             };
+
             log::append_with(
                 tx,
                 peer,
@@ -584,6 +601,7 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
     };
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = world.rows(shop, Table::Entries);
+
     for _ in 0..5 {
         evil.tells(
             &mut world,
@@ -596,6 +614,7 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
         10 * 2 + 1,
         "ten headers and bodies, and one payload"
     );
+
     evil.tells(&mut world, &Body::RightRequested(keyless.clone()), None);
     assert!(matches!(
         world.outcome(shop, answer(keyless.request, Step::Done, &[])),
@@ -623,10 +642,12 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
         Right::Undo,
         "a refund is due first"
     );
+
     for id in ids {
         done(&mut world, shop, id);
         assert_eq!(show(&mut world, alice, id).state, State::Answered);
     }
+
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
     Evil::takes_over(&mut world, shop, alice).tells(
         &mut world,
@@ -671,6 +692,7 @@ fn a_correction_changes_only_what_its_request_names() {
     );
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     evil.tells(&mut world, &Body::RightRequested(body), None);
+
     evil.tells(
         &mut world,
         &Body::RightPart(Part {
@@ -680,6 +702,7 @@ fn a_correction_changes_only_what_its_request_names() {
         }),
         Some(&contents.encode()),
     );
+
     world
         .outcome(shop, answer(request, Step::Done, &[]))
         .unwrap();

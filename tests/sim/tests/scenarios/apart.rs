@@ -133,6 +133,7 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
         world.run_for(13 * HOUR);
         world.crash(ana);
         world.start(ana);
+
         // The market keeps what it has, and hides the revocation.
         world.markets.temper.drops = 1_000_000;
         let answer = world.revoke(ana, &grant);
@@ -143,12 +144,14 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
             read.version <= answer.revoked[0].delivered_through,
             "{answer:?}"
         );
+
         if mode == Mode::Follow {
             assert!(
                 world.peer(bo, ana).lease_until <= answer.lease_until,
                 "{answer:?}"
             );
         }
+
         replay_all(&mut world, bo);
         assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
         assert_eq!(world.known_to(bo, CITY), ["Paris"]);
@@ -205,6 +208,7 @@ fn a_lease_is_renewed_by_posts_and_by_no_replay() {
         world.peer(bo, ana).concerns.is_empty(),
         "a late head is no slow clock"
     );
+
     world.run_for(HOUR);
     replay_all(&mut world, bo);
     assert!(world.read(bo, ana, CITY).is_err());
@@ -257,6 +261,7 @@ fn more_entries_than_fit_get_through_in_turns() {
         );
         world.give(ana, command::RevokeGrant { grant });
     }
+
     let last = world.grant_command(ana, bo, &[CITY], &Terms::default());
     world.run_for(MINUTE);
     assert_eq!(
@@ -287,10 +292,12 @@ fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
         world.run_for(Duration::from_secs(6));
     }
     assert_eq!(world.peer(ana, bo).queued, KEPT_AHEAD_MAX);
+
     world.remove(ana, "contact/me/email");
     world.run_for(2 * HOUR);
     turns(&mut world, &[bo]);
     assert!(world.read(bo, ana, "contact/me/email").is_err());
+
     turns(&mut world, &[ana, bo]);
     assert_eq!(
         world.text(bo, ana, CITY),
@@ -311,6 +318,7 @@ fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
     base.settle();
     let mut base = base.stopped_copy();
     base.run_for(31 * DAY);
+
     // The four steps of the change are the next entries that the two write, in turns.
     for (writer, written) in [(ana, 1), (bo, 1), (ana, 2), (bo, 2)] {
         for (owner, holder, grant) in &grants {
@@ -321,6 +329,7 @@ fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
             while world.side(writer, other).unwrap().own.1 < before + written {
                 world.step();
             }
+
             world.crash(*holder);
             world.keep_apart(*owner, *holder);
             world.run_for(MINUTE);
@@ -383,6 +392,7 @@ fn the_end_of_a_relationship_arrives_and_then_the_boxes_close() {
         ),
         Delivery::Kept
     );
+
     turns(&mut world, &[bo]);
     assert_eq!(world.peer(bo, ana).state, PeerState::Closed);
     assert!(world.peek(bo, ana, CITY).is_none());
@@ -411,6 +421,7 @@ fn a_holder_whose_home_was_rolled_back_still_gets_the_revocation_and_both_fall_s
         world.stored_grants(ana, command::Direction::Given)[0].id,
         0
     ));
+
     let posted = world.markets.posted.len();
     world.run_for(DAY);
     assert!(
@@ -429,6 +440,7 @@ fn a_change_is_posted_while_a_dead_connection_still_seems_open() {
     let grant = world.grant(ana, bo, [CITY]);
     world.run_for(MINUTE);
     assert!(world.markets.posted.is_empty(), "a session needs no posts");
+
     world.network.apart = Some([ana, bo]);
     world.takes_shifts = true;
     world.revoke(ana, &grant);
@@ -524,6 +536,7 @@ fn a_revocation_behind_more_entries_than_fit_arrives_with_the_first_of_them() {
         );
         world.give(ana, command::RevokeGrant { grant });
     }
+
     world.run_for(MINUTE);
     world.revoke(ana, &grant);
     turns(&mut world, &[bo]);

@@ -47,6 +47,7 @@ fn some_of_what_was_asked_is_lent_and_the_rest_is_not() {
             .count(),
         2
     );
+
     world.answer_ask(alice, &asked.ask, &["contact/me/city", "contact/me/email"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -71,6 +72,7 @@ fn all_of_what_was_asked_is_lent() {
         "3 rue des Lilas"
     );
     assert_eq!(state(&mut world, shop), AskState::Granted);
+
     let again = world
         .outcome(
             alice,
@@ -92,6 +94,7 @@ fn silence_is_no_and_no_is_no() {
     world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
+
     let ask = world.asks(alice).remove(0).ask;
     world.done(
         alice,
@@ -102,6 +105,7 @@ fn silence_is_no_and_no_is_no() {
     );
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
+
     let asked = world.asks(shop).remove(0);
     assert_eq!(asked.state, AskState::Declined);
     assert_eq!(asked.declined_because.as_deref(), Some("not needed"));
@@ -115,6 +119,7 @@ fn an_ask_that_was_withdrawn_cannot_be_answered() {
     world.done(shop, command::WithdrawAsk { ask: ask.clone() });
     world.settle();
     assert_eq!(state(&mut world, alice), AskState::Withdrawn);
+
     let late = world
         .outcome(
             alice,
@@ -158,6 +163,7 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
         },
     );
     world.settle();
+
     // The grant stands on both sides, whatever became of the ask.
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     let given = world.grants(alice, Direction::Given);
@@ -171,6 +177,7 @@ fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
     let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     assert_eq!(state(&mut world, alice), AskState::Open);
+
     world.forget(alice, shop);
     world.settle();
     assert_eq!(
@@ -195,6 +202,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         mode: Mode::Follow,
         terms: None,
     };
+
     let command = || command::Ask {
         lending: lending.clone(),
         optional: Vec::new(),
@@ -203,6 +211,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
     };
     let refused = world.outcome(shop, command()).unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
+
     world.settle();
     assert_eq!(world.asks(alice).len(), 32);
     // The limit counts each direction separately, and an ended ask frees a slot.
@@ -238,15 +247,18 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
         world.outcome(shop, answer(&[])).unwrap_err(),
         Refusal::OwnAsk { .. }
     ));
+
     let withdraw = command::WithdrawAsk { ask: ask.clone() };
     assert!(matches!(
         world.outcome(alice, withdraw).unwrap_err(),
         Refusal::NotOwnAsk { .. }
     ));
+
     let more = world
         .outcome(alice, answer(&["contact/me/city", "contact/me/email"]))
         .unwrap_err();
     assert!(matches!(more, Refusal::NotAsked { .. }), "{more:?}");
+
     let values = |world: &mut World| {
         world
             .done(alice, view::AskDetail { ask: ask.clone() })
@@ -257,6 +269,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
         (values(&mut world), state(&mut world, alice)),
         (2, AskState::Open)
     );
+
     world.done(
         alice,
         command::DeclineAsk {
@@ -265,6 +278,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
         },
     );
     assert_eq!(values(&mut world), 0, "what is over shows no values");
+
     for node in [alice, shop] {
         assert!(world.stored_grants(node, Direction::Given).is_empty());
     }
@@ -277,6 +291,7 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
     world.settle();
     let ask = world.asks(alice).remove(0).ask;
     let grant = world.grant(alice, shop, ["contact/me/email"]);
+
     // An odd number of letters ends inside of a byte.
     for end in 8..=9 {
         let other = |name: &str| {
@@ -288,6 +303,7 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
             matches!(refused, Err(Refusal::NoSuchAsk { .. })),
             "{ask}: {refused:?}"
         );
+
         let refused = world.outcome(
             alice,
             view::GrantDetail {
@@ -298,6 +314,7 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
             matches!(refused, Err(Refusal::NoSuchGrant { .. })),
             "{grant}: {refused:?}"
         );
+
         world.done(
             alice,
             view::AskDetail {
@@ -328,6 +345,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             mode,
             terms: None,
         };
+
         world.done(
             shop,
             command::Ask {
@@ -338,6 +356,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             },
         );
         world.settle();
+
         let ask = world
             .asks(alice)
             .into_iter()
@@ -367,6 +386,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         mode: Mode::Follow,
         terms: None,
     };
+
     let twice = command::Ask {
         lending,
         optional: city(),
@@ -378,6 +398,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         matches!(refused, Err(Refusal::BadSelection { .. })),
         "{refused:?}"
     );
+
     world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     assert_eq!(
@@ -402,6 +423,7 @@ fn a_no_that_is_longer_than_the_other_side_reads_is_refused_and_never_written() 
         matches!(refused, Err(Refusal::TextTooLong { .. })),
         "{refused:?}"
     );
+
     world.done(alice, decline(TEXT_MAX_BYTES));
     world.settle();
     assert_eq!(
@@ -423,6 +445,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
         terms: None,
     };
     let benefit = Some("a tenth less".to_owned());
+
     world.done(
         shop,
         command::Ask {
@@ -435,6 +458,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
     world.settle();
     let asked = world.asks(alice).remove(0);
     assert_eq!(asked.benefit.as_deref(), Some("a tenth less"));
+
     let ask = asked.ask;
     let until = Some(world.wall(alice).after(Duration::from_secs(5 * 86_400)));
     world.done(

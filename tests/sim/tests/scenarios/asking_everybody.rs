@@ -134,11 +134,13 @@ fn a_round_goes_on_after_a_crash_and_asks_nobody_twice() {
         matches!(second, Err(Refusal::StillAskingEverybody { .. })),
         "{second:?}"
     );
+
     // The first boundary is before the job's first commit, so the crash comes before its second
     // one.
     world.crash_after(shop, 1);
     world.run_for(Duration::from_secs(1));
     assert!(world.recover(shop));
+
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
     assert_eq!(
@@ -160,6 +162,7 @@ fn a_full_disk_stops_a_round_and_the_round_says_so() {
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
     assert_eq!(round.stage, Stage::Stopped);
+
     let sent = world
         .done(
             shop,

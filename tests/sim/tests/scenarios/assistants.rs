@@ -62,6 +62,7 @@ impl Home {
             rng,
             now,
         };
+
         let city = SetItem {
             path: CITY.parse().unwrap(),
             explicit: None,
@@ -263,6 +264,7 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
         for table in [Table::Agents, Table::AgentVaults, Table::AgentRows] {
             assert_eq!(home.store.scan(&[table.byte()], None, 1).unwrap(), []);
         }
+
         let Ok(grants) = home.does(view::Grants {
             direction: None,
             peer: Some("Max".into()),
@@ -295,6 +297,7 @@ fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
     home.lend(answer.as_str(), None, None).unwrap();
     home.wait(MINUTE);
     home.does(fix(2, 35)).unwrap();
+
     let read = home
         .max(command::Get::new(
             vec![Path::Field(answer.path())],

@@ -90,6 +90,7 @@ fn a_flood_of_grants_is_stored_up_to_its_budget_and_keeps_out_no_revocation() {
         let body = Body::Granted(large_grant(&world, mallory, number));
         evil.tells(&mut world, &body, Some(&keys(SELECTORS_MAX)));
     }
+
     let held = world.stored_grants(shop, Direction::Held).len();
     assert!((80..100).contains(&held), "{held}");
     assert_eq!(
@@ -112,9 +113,11 @@ fn a_lender_is_refused_the_grant_that_its_peer_would_ignore_and_can_still_revoke
             peer: "shop".to_owned()
         }
     );
+
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
+
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
@@ -234,10 +237,12 @@ fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
         };
         evil.writes(&mut world, &Body::Revoked(revoked), None);
     }
+
     let message = evil.message(&world, evil.entries(&world, first..=first + 199));
     let Met::Answer(answer) = evil.says(&mut world, &message) else {
         panic!("it is answered")
     };
+
     let taken = answer.have[0].sequence + 1 - first;
     assert!((1..200).contains(&taken), "{taken}");
 }
@@ -265,6 +270,7 @@ fn a_peer_that_has_used_its_share_of_a_market_still_gets_a_revocation() {
         reached(&mut world, ana),
         [(Limit::MarketShare, "bo".to_owned())]
     );
+
     world.revoke(ana, &grant);
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);

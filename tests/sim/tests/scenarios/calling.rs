@@ -56,6 +56,7 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_the_one_that_followed() 
     let before = line(&world, alice, shop);
     let since = world.happened.len();
     assert!(before.is_some());
+
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(
         (line(&world, alice, shop), losses(&world, alice, since)),
@@ -71,6 +72,7 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_a_pairing_under_way() {
     let before = line(&world, alice, shop);
     world.run_for(Duration::from_secs(500));
     assert_eq!(line(&world, alice, shop), before);
+
     world.done(
         shop,
         command::Confirm {
@@ -106,6 +108,7 @@ fn words_that_differ_are_told_before_the_line_is_given_up() {
         );
         world.settle();
         assert!(line(&world, alice, shop).is_some());
+
         world.done(
             unsure,
             command::Confirm {
@@ -139,6 +142,7 @@ fn who_was_forgotten_sees_no_more_of_a_persons_node() {
         world.settle();
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
         assert_eq!(line(&world, alice, shop), None);
+
         world.wiretap = Some(Vec::new());
         world.run_for(Duration::from_secs(86_400));
         world.crash(alice);
@@ -202,6 +206,7 @@ fn what_one_vendor_has_to_say_to_another_that_is_away_outlives_its_own_restart()
             world.ask(bank, shop, &[CITY], &[]);
         }
     }
+
     world.start(shop);
     world.start(bank);
     world.run_for(Duration::from_secs(400));
@@ -235,6 +240,7 @@ fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_s
     world.pair(bank, shop);
     world.set(bank, CITY, "Paris");
     world.settle();
+
     // After this start the shop has no reason to dial, and the bank connects for its question.
     world.stop(shop);
     world.start(shop);
@@ -243,6 +249,7 @@ fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_s
     world.cut(bank, shop);
     world.grant(bank, shop, [CITY]);
     assert!(world.peer(bank, shop).online);
+
     world.crash(bank);
     world.heal();
     world.start(bank);
@@ -272,6 +279,7 @@ fn a_vendor_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
             new,
             "boundary {boundary}"
         );
+
         if !crashed {
             break;
         }
@@ -288,6 +296,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
     world.set(bank, CITY, "Paris");
     world.grant(bank, shop, [CITY]);
     world.settle();
+
     // The bank dials, and has nothing to send after its next start. The shop never had a reason to
     // dial.
     for node in [shop, bank] {
@@ -300,6 +309,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
             world.settle();
         }
     }
+
     world.run_for(Duration::from_secs(8 * 86_400));
     assert_eq!(
         line(&world, bank, shop),
@@ -307,10 +317,12 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
         "neither has anything to say"
     );
     assert_eq!(world.text(shop, bank, CITY), "Lyon");
+
     // A peer that does not answer is not asked repeatedly.
     world.stop(bank);
     world.run_for(Duration::from_secs(8 * 86_400));
     assert_eq!(world.refused(shop, bank, CITY), Code::LeaseOver);
+
     let before = world.now_us;
     assert_eq!(world.refused(shop, bank, CITY), Code::LeaseOver);
     assert!(world.now_us - before < 100_000);
@@ -337,6 +349,7 @@ fn the_first_word_of_a_session_is_short_however_much_there_is_to_say() {
             },
         );
     }
+
     world.wiretap = Some(Vec::new());
     world.start(shop);
     world.run_for(Duration::from_secs(400));
@@ -346,6 +359,7 @@ fn the_first_word_of_a_session_is_short_however_much_there_is_to_say() {
             .len();
         assert_eq!(length, if number == 0 { 200_000 } else { 40_000 });
     }
+
     let frames = world.wiretap.take().unwrap();
     let requests = frames
         .iter()

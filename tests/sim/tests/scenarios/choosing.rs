@@ -69,9 +69,11 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
         markets: vec![url("one")],
     };
     assert_eq!(world.done(person, publish).state, WishState::Queued);
+
     let [own] = &world.done(person, wishes::Errands).0[..] else {
         panic!("one market has it")
     };
+
     world.done(person, Report::Posted(wish, url("one")));
     let Ok(Post::Wish(posted)) = Post::read(&own.post) else {
         panic!("a wish")
@@ -287,6 +289,7 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
     let signed = standing(&mut world, volt);
     let genuine = super::restoring::backup(&world, volt);
     choose_standing(&mut world, ana, wish, &signed);
+
     // It can open the choice, and has no domain at first, then the same one with another key.
     for change in [Ours::Remove, Ours::Prove("volt.example".to_owned())] {
         world.done(volt, change);
@@ -295,6 +298,7 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
         world.run_for(3 * MINUTE);
         assert!(!has_seen(&world, volt, "anastasia") && world.rows(ana, Table::Relationships) == 0);
     }
+
     world.put_back(volt, genuine);
     let post = choice_post(&mut world, ana).unwrap();
     assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
@@ -392,6 +396,7 @@ fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
     while world.rows(ana, Table::Relationships) == 0 {
         assert!(world.step());
     }
+
     world.done(volt, Ours::Remove);
     world.run_for(120 * MINUTE);
     assert_eq!(
@@ -418,9 +423,11 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
             world.wall(volt).after(300 * DAY),
         )),
     );
+
     let Ok(Post::Offer(bait)) = Post::read(&posts(&mut world, volt)[0].1) else {
         panic!("an offer")
     };
+
     for end in ["cancel", "wait", "block"] {
         choose_standing(&mut world, ana, wish, &bait);
         match end {
@@ -428,6 +435,7 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
             "wait" => world.run_for(3 * DAY + MINUTE),
             _ => drop(world.done(ana, Blocked::Add("https://Volt.example/".to_owned()))),
         }
+
         let why = if end == "wait" {
             Failure::TimedOut
         } else {
@@ -479,17 +487,20 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
             .len(),
         2
     );
+
     world.done(ana, shunning(&["suppliers"]));
     let [only] = &world.done(ana, wishes::Errands).1[..] else {
         panic!("it goes to one market")
     };
     assert_eq!(only.market.url, url("two"));
+
     world.set_market_down("two", true);
     assert_eq!(
         deliver(&mut world, volt, &only.post),
         ChoiceIs::Waiting,
         "she has no box at another"
     );
+
     world.set_market_down("two", false);
     world.run_for(5 * MINUTE);
     assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Connected);
@@ -516,6 +527,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
         ),
         (100, 0)
     );
+
     let elsewhere = wishes::TakeQuotes {
         wish,
         market: url("suppliers"),
@@ -523,6 +535,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
         cursor: None,
     };
     assert_eq!(world.done(ana, elsewhere), 3);
+
     world.done(ana, Blocked::Add("volt.example".to_owned()));
     assert_eq!(
         (

@@ -66,6 +66,7 @@ fn a_loan_that_a_leap_of_the_lenders_clock_ended_ends_at_its_holder() {
     world.run_for(Duration::from_secs(5));
     assert_eq!(world.refused(shop, alice, CITY), Code::Expired);
     assert_eq!(world.rows(shop, Table::Cells), 0);
+
     let shown = world.grant_of(alice, &grant);
     assert_eq!(
         (shown.state, shown.ended_early, shown.purge),
@@ -84,6 +85,7 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
         if is_older {
             make_older(&mut world, alice, shop);
         }
+
         world.stop(shop);
         world.settle();
         leap(&mut world, alice);
@@ -94,6 +96,7 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
             Some(Unconfirmed::Untold)
         );
         assert!(world.peer(alice, shop).untold.is_some());
+
         world.start(shop);
         world.run_for(Duration::from_secs(45));
         assert_eq!(
@@ -121,12 +124,15 @@ fn an_end_as_agreed_is_no_revocation_and_no_news() {
         if is_older {
             make_older(&mut world, alice, shop);
         }
+
         world.stop(shop);
         world.run_for(Duration::from_secs(900));
         assert_eq!(world.peer(alice, shop).untold, None);
+
         world.start(shop);
         world.run_for(Duration::from_secs(400));
         assert_eq!(world.refused(shop, alice, CITY), Code::Expired);
+
         let shown = world.grant_of(alice, &grant);
         assert_eq!(
             (shown.state, shown.ended_early, shown.purge),
@@ -166,6 +172,7 @@ fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_i
     world.set_clock_ahead(alice, 0);
     let answered = world.revoke(alice, &grant).lease_until;
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     let shown = world
         .peer(alice, shop)
         .untold

@@ -88,6 +88,7 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
             customer
         })
         .collect();
+
     let record = |number: usize, of: usize| ImportItem {
         about: Some(format!("customer {of}")),
         ..ImportItem::new(
@@ -103,6 +104,7 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
     for customer in &customers {
         world.grant(shop, *customer, [AMOUNT]);
     }
+
     // Some come after it was lent.
     let items = (200..250)
         .map(|number| record(number, number % 50))
@@ -130,6 +132,7 @@ fn a_column_gives_what_is_about_its_borrower_or_everybody_in_each_mode_and_that_
         ] {
             world.set_about(shop, &format!("transaction/{path}/amount"), path, about);
         }
+
         world.set(shop, "transaction/5/amount", "5");
         let values = shown(&mut world, shop, "ana", AMOUNT);
         let mut values: Vec<_> = values
@@ -144,6 +147,7 @@ fn a_column_gives_what_is_about_its_borrower_or_everybody_in_each_mode_and_that_
                 ("3".to_owned(), "everybody".to_owned())
             ]
         );
+
         world.grant_on(shop, ana, [AMOUNT], mode(how));
         world.grant_on(shop, ben, [AMOUNT], mode(how));
         if how == Mode::Reference {
@@ -169,6 +173,7 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
             .collect::<Vec<_>>(),
         ["1"]
     );
+
     let all = command::AnswerAsk {
         ask: ask.clone(),
         only: Vec::new(),
@@ -201,6 +206,7 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
             assert_eq!(refused.code(), Code::Declined);
         }
     }
+
     let selectors: Vec<Selector> = vec!["transaction/1/amount".parse().unwrap()];
     for peer in [Some("ben".to_owned()), None] {
         let preview = view::Preview {
@@ -213,6 +219,7 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
             Refusal::AboutAnother { .. }
         ));
     }
+
     world.grant(shop, ana, ["transaction/1/amount"]);
     assert_eq!(world.text(ana, shop, "transaction/1/amount"), "1");
     world.set(shop, "transaction/2/amount", "2");
@@ -231,6 +238,7 @@ fn who_may_not_have_a_record_any_more_drops_it_and_who_may_now_gets_it() {
     for customer in [ana, ben] {
         world.grant(shop, customer, [AMOUNT]);
     }
+
     let single = world.grant(shop, ana, ["transaction/1/amount"]);
     assert_eq!(amounts(&mut world, ana, shop), ["first"]);
     world.set_about(shop, "transaction/1/amount", "second", "ben");
@@ -246,6 +254,7 @@ fn who_may_not_have_a_record_any_more_drops_it_and_who_may_now_gets_it() {
             .iter()
             .all(|text| text != "second")
     );
+
     world.is_about(shop, "transaction/1", "everybody");
     assert_eq!(amounts(&mut world, ana, shop), ["second"]);
     assert_eq!(
@@ -253,6 +262,7 @@ fn who_may_not_have_a_record_any_more_drops_it_and_who_may_now_gets_it() {
         "second",
         "lent by {single} as before"
     );
+
     world.is_about(shop, "transaction/1", "nobody");
     for customer in [ana, ben] {
         assert_eq!(amounts(&mut world, customer, shop), [""; 0]);
@@ -309,6 +319,7 @@ fn a_live_read_answers_with_ones_own_rows_alone() {
         Code::NotFound
     );
     assert_eq!(world.text(ana, shop, "transaction/1/amount"), "1");
+
     world.is_about(shop, "transaction/1", "ben");
     for path in [
         format!("transaction/{own}/amount"),
@@ -329,6 +340,7 @@ fn a_removed_record_is_told_to_those_alone_who_could_have_it() {
     for customer in [ana, ben] {
         world.grant(shop, customer, [AMOUNT]);
     }
+
     world.settle();
     let heard = world.peer(ben, shop).theirs_seq;
     world.remove(shop, "transaction/1");
@@ -338,6 +350,7 @@ fn a_removed_record_is_told_to_those_alone_who_could_have_it() {
         heard,
         "ben is told that another customer's record is gone"
     );
+
     // The same name again is another record.
     world.set(shop, "transaction/1/amount", "new");
     assert_eq!(amounts(&mut world, ana, shop), [""; 0]);
@@ -351,6 +364,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     for customer in [ana, ben] {
         world.grant(shop, customer, [AMOUNT]);
     }
+
     world.settle();
     let backup = world.nodes[shop.0].disk.clone();
     world.put_back(shop, backup);
@@ -359,6 +373,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
         world.resume(shop, customer);
         world.believe(customer, shop);
     }
+
     world.done(
         shop,
         command::Rename {
@@ -372,6 +387,7 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
     world.run_for(Duration::from_secs(60));
     assert_eq!(amounts(&mut world, ana, shop), ["1 again"]);
     assert_eq!(amounts(&mut world, ben, shop), ["2"]);
+
     let get = command::Get::new(vec!["transaction/1".parse().unwrap()], None);
     let fields = world.done(shop, get);
     assert_eq!(fields[0].about.as_deref(), Some("Ana Martin"));
@@ -471,11 +487,13 @@ fn only_a_company_says_whom_a_record_is_about_and_only_of_those_whom_it_knows() 
         }
     };
     assert_eq!(refusal(&mut world, ana, set("shop")), Refusal::AboutUs {});
+
     world.set(shop, "transaction/1/amount", "1");
     let unknown = Refusal::AboutUnknown {
         name: "Bob".to_owned(),
     };
     assert_eq!(refusal(&mut world, shop, set("Bob")), unknown);
+
     let names = ["ana", "Bob", "everybody", "nobody"]
         .map(str::to_owned)
         .to_vec();
@@ -496,6 +514,7 @@ fn nobody_is_told_who_has_anothers_record() {
     for customer in [ana, ben] {
         world.grant(shop, customer, [AMOUNT]);
     }
+
     world.settle();
     let access = view::AccessField {
         path: "transaction/1/amount".parse().unwrap(),

@@ -53,6 +53,7 @@ fn lend(
             ..Terms::default()
         },
     );
+
     let outcome = world.outcome(
         owner,
         WithAnswers(computed(world, owner, month, kwh), grant),
@@ -132,11 +133,13 @@ fn an_answer_is_neither_written_nor_removed_nor_lent_before_it_is_computed() {
         world.outcome(alice, grant).unwrap_err().id(),
         "answers-not-computed"
     );
+
     world.done(alice, Fix(computed(&world, alice, 1, 3_000)));
     assert_eq!(
         world.outcome(alice, set(YEARLY, "1")).unwrap_err(),
         Refusal::AnswersAreComputed {}
     );
+
     let remove = command::Remove {
         path: YEARLY.parse().unwrap(),
     };
@@ -163,6 +166,7 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
             ..Rule::default()
         }),
     );
+
     // The shop asks in the mode follow, as an older program does.
     let asks = |world: &mut World| {
         world.ask(shop, alice, &[YEARLY], &[]);
@@ -175,6 +179,7 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
         (ask.mode, ask.state)
     };
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Granted));
+
     world.run_for(3 * HOUR);
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Open));
     world.done(alice, Fix(computed(&world, alice, 2, 9_000)));

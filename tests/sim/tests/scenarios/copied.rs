@@ -63,6 +63,7 @@ fn once_the_two_have_different_histories_neither_says_that_the_company_has_its_c
         Some(Hindrance::Contested)
     );
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-contested"]);
+
     let lending = world.grant_command(alice, shop, &[CITY], &Terms::default());
     assert!(matches!(
         world.outcome(alice, lending),
@@ -83,6 +84,7 @@ fn two_that_run_side_by_side_are_both_told_at_the_first_change() {
             (alice, copy)
         };
         assert_eq!(hindrance(&mut world, writer, "Lyon"), None);
+
         world.settle();
         assert_eq!(doubts(&mut world, writer, shop), ["doubt-we-have-a-rival"]);
         assert!(world.peer(other, shop).knows_newer);
@@ -99,6 +101,7 @@ fn the_newer_one_is_told_of_an_older_one_that_ran_while_it_was_off() {
         world.settle();
         world.stop(node);
     }
+
     world.start(shop);
     world.start(alice);
     world.settle();

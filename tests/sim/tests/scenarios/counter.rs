@@ -47,6 +47,7 @@ fn connects(world: &mut World, person: NodeId, code: &CodeView) {
         "{:?}",
         scanned.ended
     );
+
     world.done(
         person,
         command::Confirm {
@@ -150,6 +151,7 @@ fn no_rule_answers_the_request_of_a_code() {
     world.settle();
     let asks = world.asks(alice);
     assert_eq!(asks.len(), 2);
+
     for ask in asks {
         assert_eq!(
             ask.state,

@@ -47,6 +47,7 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
             !acknowledged || state == GrantState::Revoked,
             "boundary {boundary}: an acknowledged revocation is gone"
         );
+
         world.set(alice, "contact/me/city", "Lyon");
         world.settle();
         if state == GrantState::Revoked {
@@ -72,6 +73,7 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
                 "boundary {boundary}"
             );
         }
+
         world.verify(alice);
         world.verify(shop);
         if !crashed {
@@ -100,6 +102,7 @@ fn a_revocation_survives_a_crash_of_the_vendor_at_every_boundary() {
             Purge::Confirmed,
             "boundary {boundary}"
         );
+
         world.verify(alice);
         world.verify(shop);
         if !crashed {
@@ -131,6 +134,7 @@ fn lending_survives_a_crash_of_either_side_at_every_boundary() {
             world.settle();
             let crashed = world.recover(victim);
             world.run_for(Duration::from_secs(400));
+
             if acknowledged {
                 assert_eq!(
                     world.text(shop, alice, "contact/me/city"),
@@ -143,6 +147,7 @@ fn lending_survives_a_crash_of_either_side_at_every_boundary() {
                     "boundary {boundary}"
                 );
             }
+
             world.verify(alice);
             world.verify(shop);
             if !crashed {
@@ -171,6 +176,7 @@ fn a_change_survives_a_crash_of_either_side_at_every_boundary() {
                 own,
                 "boundary {boundary}"
             );
+
             world.verify(alice);
             world.verify(shop);
             if !crashed {
@@ -198,6 +204,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                     petname: None,
                 },
             );
+
             if let Came::Answer(Ok((view, _))) = scanned
                 && view.stage == PairingStage::Comparing
             {
@@ -209,6 +216,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                     },
                 );
             }
+
             let _ = world.command(
                 alice,
                 command::Confirm {
@@ -219,6 +227,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
             world.settle();
             let crashed = world.recover(victim);
             world.run_for(Duration::from_secs(1_000));
+
             let stands = |world: &mut World, node, name: &str| {
                 world
                     .outcome(
@@ -230,6 +239,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                     .map(|answer| format!("{answer:?}"))
                     .ok()
             };
+
             let mut sides = (
                 stands(&mut world, alice, "shop"),
                 stands(&mut world, shop, "alice"),
@@ -242,12 +252,14 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                     stands(&mut world, shop, "alice"),
                 );
             }
+
             let (here, there) = sides;
             assert_eq!(
                 here.is_some(),
                 there.is_some(),
                 "boundary {boundary}: one side stands alone: {here:?} {there:?}"
             );
+
             if !crashed {
                 assert!(here.is_some());
                 break;
@@ -273,10 +285,12 @@ fn a_full_disk_stops_the_node_says_so_and_loses_nothing_that_was_acknowledged() 
         );
         assert!(matches!(came, Came::NodeStopped), "{how:?}: {came:?}");
         assert!(matches!(world.stops.last(), Some((id, Stopped::Fault(_))) if *id == alice));
+
         world.start(alice);
         world.run_for(Duration::from_secs(400));
         let kept = world.grant_of(alice, &grant).state == GrantState::Revoked;
         assert_eq!(kept, how == Refused::FailedAndKept);
+
         if kept {
             assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         } else {
@@ -304,6 +318,7 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
             world.run_for(Duration::from_secs(1));
         }
     }
+
     world.settle();
     let grant = world.grant(alice, bank, ["transaction/*/amount"]);
     for round in 0..12 {
@@ -312,17 +327,20 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
         world.run_for(Duration::from_secs(20));
         world.recover(victim);
     }
+
     world.run_for(Duration::from_secs(700));
     assert_eq!(
         world.column(bank, alice, "transaction", "amount").len(),
         3_000
     );
+
     world.revoke(alice, &grant);
     for round in 0..6 {
         world.crash_after(bank, round);
         world.run_for(Duration::from_secs(5));
         world.recover(bank);
     }
+
     world.run_for(Duration::from_secs(700));
     let cells = allod_protocol::step::table::Table::Cells;
     let left = world.nodes[bank.0]

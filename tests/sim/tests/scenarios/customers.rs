@@ -60,6 +60,7 @@ impl Shop {
         let scanned = world.done(scanner, accept);
         world.pairing(inviter, id, PairingStage::Open);
         let sides = [(inviter, id), (scanner, scanned.id)];
+
         for (node, id) in sides {
             world.done(
                 node,
@@ -69,12 +70,14 @@ impl Shop {
                 },
             );
         }
+
         for (node, id) in sides {
             assert_eq!(
                 world.pairing(node, id, PairingStage::Waiting).stage,
                 PairingStage::Paired
             );
         }
+
         ids(world)
             .iter()
             .find(|new| before.iter().all(|old| old.id != new.id))
@@ -171,12 +174,15 @@ fn who_calls_himself_like_an_account_never_stands_for_it() {
         [shop.reads("10042"), shop.reads("10077")],
         ["about-not-chosen", &eve]
     );
+
     let ana = shop.invites("Ana", "10042");
     let late = shop.pairs("10077", false, None, None);
     assert_eq!([shop.reads("10042"), shop.reads("10077")], [&*ana, &eve]);
+
     for numbered in ["peer-10042", "peer-10077", "Ana"] {
         assert_eq!(shop.reads(numbered), "about-not-chosen", "{numbered}");
     }
+
     // Other commands, such as `grant`, take the word for the same customer.
     assert_eq!(
         ["10042", "peer-10042", "peer-10077"].map(|name| shop.0.id_of(shop.1, name)),
@@ -207,6 +213,7 @@ fn a_customers_own_invitation_chooses_no_account_and_his_name_is_no_id_and_not_e
         ],
         [&*ana, &ana, "Ok(Everybody)"]
     );
+
     let unusable = shop
         .0
         .outcome(
@@ -219,6 +226,7 @@ fn a_customers_own_invitation_chooses_no_account_and_his_name_is_no_id_and_not_e
         1,
         "in a file, a few letters are a customer's number"
     );
+
     let invite = command::Invite {
         account: Some("Everybody ".to_owned()),
         ..command::Invite::new(Duration::from_secs(120))
@@ -242,6 +250,7 @@ fn a_typed_name_counts_exactly_and_only_while_it_is_one_customers() {
         ["zo\u{e9}", "Zoe"].map(|word| shop.reads(word)),
         ["about-unknown"; 2]
     );
+
     let second = shop.pairs("second", false, None, Some("Zo\u{e9}"));
     assert_eq!(shop.reads("Zo\u{e9}"), "about-several");
     shop.renames(&second, "Zo\u{e9} B").unwrap();
@@ -268,11 +277,13 @@ fn an_account_outlives_its_relationship_and_means_nobody_while_two_have_it() {
         former,
         "she may still ask for her records"
     );
+
     let next = shop.invites("Ben", "10042");
     assert_eq!(
         [shop.reads("10042"), shop.about("order/1")],
         ["about-several", &former]
     );
+
     shop.0
         .outcome(
             shop.1,
@@ -299,6 +310,7 @@ fn one_identifier_is_a_record_for_each_customer() {
         [0, 1, 1, 0]
     );
     assert_eq!([shop.about("order/x"), shop.about("order/x-2")], ["1", "2"]);
+
     let values =
         ["order/x/item", "order/x-2/item", "order/x-2/door_code"].map(|path| shop.value(path));
     assert_eq!(values, ["lamp", "desk", ""]);
@@ -311,6 +323,7 @@ fn an_identifier_that_was_stored_without_its_customer_matches_only_that_customer
     let mut shop = Shop::new(6_206);
     shop.invites("Ana", "1");
     shop.invites("Ben", "2");
+
     // This leaves the rows that older programs left.
     shop.imports(vec![row(
         "order/x",
@@ -354,12 +367,14 @@ fn no_yes_lets_an_import_move_a_record_or_write_to_anothers() {
             );
         }
     }
+
     let twice = ["1", "2"].map(|about| exported("order/new", about, &[("item", "lamp")]));
     assert_eq!(
         counts(&shop.imports(twice.into())),
         [1, 0, 1, 1],
         "also within one step"
     );
+
     // The company has corrected whom a record is about, and the old file comes again.
     shop.imports(vec![row("order/x", "1", &[("item", "lamp")])]);
     shop.0.is_about(shop.1, "order/x", "2");

@@ -85,6 +85,7 @@ fn homes(seed: u64, marking: fn([NodeId; 2]) -> Vec<NodeId>) -> Homes {
     world.grant(laptop, shop, [CITY]);
     link(&mut world, laptop, phone, &marking([laptop, phone]));
     let loan = world.stored_grants(laptop, Direction::Given)[0].id;
+
     Homes {
         world,
         laptop,
@@ -153,15 +154,18 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
         Vec::from_iter(seen.newer.iter().map(|(detail, _)| detail.value.as_str())),
         ["Lyon"]
     );
+
     world.stop(laptop);
     world.done(phone, AskToTakeBack(loan.long()));
     world.run_for(10 * MINUTE);
     assert!(device(&mut world, phone).loans[0].is_requested);
+
     world.stop(phone);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     world.start(laptop);
     world.run_for(10 * MINUTE);
     assert_eq!(world.refused(shop, laptop, CITY), Code::Revoked);
+
     world.start(phone);
     tend(&mut world, &[laptop, phone]);
     assert!(device(&mut world, phone).loans.is_empty());
@@ -180,6 +184,7 @@ fn a_device_can_neither_borrow_nor_ask_nor_lend() {
         world.outcome(laptop, lend),
         Err(Refusal::LendingToDevice { .. })
     ));
+
     let mut evil = Evil::takes_over(&mut world, phone, laptop);
     for body in [
         super::overstepping::asks_for(1, &[CITY]),
@@ -210,6 +215,7 @@ fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothi
         assert!(seen.all(|one| one.state == LinkState::Waiting
             && one.loans.is_empty()
             && one.newer.is_empty()));
+
         Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &take_back(loan), None);
         world.run_for(MINUTE);
         assert_eq!(world.text(shop, laptop, CITY), "Lyon");
@@ -229,6 +235,7 @@ fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
     for body in [Body::Device(DeviceEntry::Marked), take_back(loan)] {
         evil.tells(&mut world, &body, None);
     }
+
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     for name in ["phone", "shop"] {
@@ -289,6 +296,7 @@ fn a_restore_ends_the_link() {
     let backup = world.nodes[phone.0].disk.clone();
     world.put_back(phone, backup);
     assert!(world.outcome(phone, AskToTakeBack(loan.long())).is_err());
+
     tend(&mut world, &[phone, laptop]);
     assert!(
         [laptop, phone]
@@ -341,6 +349,7 @@ fn a_removed_detail_is_not_kept_as_the_other_devices_until_that_changes_it() {
     world.set(phone, CITY, "Lyon");
     tend(&mut world, &[phone, laptop]);
     world.remove(laptop, CITY);
+
     for (path, offered) in [
         ("contact/me/email", vec!["new"]),
         (CITY, vec!["new", "new"]),

@@ -25,6 +25,7 @@ fn download(world: &mut World, shop: NodeId) -> RelationshipId {
             purpose: None,
         },
     );
+
     world.done(
         shop,
         ReadPeople {
@@ -46,6 +47,7 @@ fn a_download_is_told_even_while_other_reports_are_held_back() {
         world.run_for(Duration::from_secs(5));
         world.text(shop, alice, CITY);
     }
+
     download(&mut world, shop);
     world.run_for(Duration::from_secs(5));
     assert_eq!(
@@ -77,6 +79,7 @@ fn a_download_is_due_at_the_end_of_the_loan_though_its_lender_is_away() {
     world.stop(alice);
     let person = download(&mut world, shop);
     assert_eq!(world.done(shop, ListDownloads)[0].due_for, []);
+
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.done(shop, ListDownloads)[0].due_for, [person]);
     assert!(world.done(shop, ForgetDownload(ID.short())));

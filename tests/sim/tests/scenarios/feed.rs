@@ -105,6 +105,7 @@ fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait()
     world.settle();
     crm.read(&mut world, 10);
     let except = Vec::from_iter(world.relationship_with(shop, alice));
+
     world.done(
         shop,
         Done {
@@ -232,6 +233,7 @@ fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
     );
     world.settle();
     let mut moves = 0;
+
     for _ in 0..24 {
         moves += crm.read(&mut world, 10).unwrap();
         world.run_for(hour / 6);
@@ -259,6 +261,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
         None,
         "keeping is no use"
     );
+
     let latest = world
         .done(
             alice,
@@ -274,6 +277,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
         lines.contains(&"log-kept") && !lines.contains(&"log-used"),
         "{lines:?}"
     );
+
     for usage in [
         Usage::NoValues,
         Usage::Counted {
@@ -289,6 +293,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
             },
         );
     }
+
     let none = world.done(
         shop,
         ReadPeople {
@@ -298,6 +303,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
         },
     );
     assert!(none[0].loans.is_empty());
+
     world.run_for(A_WHILE);
     let used = Vec::from_iter(
         world
@@ -328,6 +334,7 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
             },
         );
     }
+
     world.crash(shop);
     world.start(shop);
     world.start(alice);
@@ -367,6 +374,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
         world.outcome(shop, done),
         Err(Refusal::OldCursor {})
     ));
+
     let page = world.done(
         shop,
         ReadFeed {
@@ -376,6 +384,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     );
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
     assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+
     world.believe(alice, shop);
     crm.follow(&mut world);
     assert_eq!(
@@ -410,6 +419,7 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
         let person = world.person(name);
         world.pair(crm.node, person);
     }
+
     let mut listed = Vec::new();
     while let Some((person, ..)) = world
         .done(
@@ -424,6 +434,7 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
     {
         listed.push(person);
     }
+
     let all = world.inspect(crm.node, |tx| Relationship::all(tx).unwrap());
     assert_eq!(listed, Vec::from_iter(all.iter().map(|peer| peer.id)));
 }
@@ -438,6 +449,7 @@ fn a_record_that_is_linked_to_one_customer_leaves_another_who_was_lent_it() {
     world.grant(shop, bob, ["order/7/note"]);
     world.settle();
     assert_eq!(world.text(bob, shop, "order/7/note"), "for Alice");
+
     let customer = world.relationship_with(shop, alice).unwrap().long();
     world.done(
         shop,

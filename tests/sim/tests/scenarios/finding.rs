@@ -116,6 +116,7 @@ fn a_customer_who_missed_the_old_key_in_the_file_checks_the_new_one_as_soon_as_s
         let check = world.done(alice, Due(Some("shop".to_owned()))).unwrap();
         world.done(alice, Checked(check, Found::NotNamed, Listed::default()));
     }
+
     world.done(shop, Ours::ProveAnew("shop.example".to_owned()));
     world.run_for(Duration::from_secs(30));
     assert_eq!(
@@ -189,6 +190,7 @@ fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_compan
     world.stop(shop);
     world.settle();
     assert_eq!(world.peer(alice, shop).untold, None);
+
     world.revoke(alice, &once);
     assert_eq!(
         world.peer(alice, shop).untold.unwrap().readable_until,
@@ -214,6 +216,7 @@ fn the_invitation_of_another_changes_nothing_even_if_that_one_is_known_too() {
         );
         assert_eq!(world.peer(alice, shop).addresses, before);
     }
+
     let (_, text) = world.invitation(shop);
     world.stop(shop);
     let silent = world
@@ -255,6 +258,7 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
     world.run_for(Duration::from_secs(5));
     world.forget(alice, shop);
     let here = world.nodes[shop.0].addresses();
+
     // Silence and a file that does not name the key lead nowhere, and the file is read again.
     for (found, is_found) in [
         (Found::NoAnswer, false),
@@ -270,6 +274,7 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
             "{found:?}"
         );
     }
+
     world.run_for(Duration::from_secs(600));
     assert!(
         !serves(&mut world, alice, Found::Named, here),
@@ -305,6 +310,7 @@ fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() 
         .unwrap();
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+
     let old = world.nodes[shop.0].addresses();
     world.move_away(shop);
     world.nodes[stranger.0].took_over = old;
@@ -332,6 +338,7 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
         .into_iter()
         .find(|frame| frame.from == bob)
         .unwrap();
+
     let link = world
         .network
         .between(
@@ -341,6 +348,7 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
         .unwrap();
     world.inject_over(shop, link, hello.channel, hello.bytes);
     world.settle();
+
     // One request of the shop is lost, and the line is whole again before anybody finds it dead.
     world.cut(alice, shop);
     world.done(
@@ -363,12 +371,14 @@ fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
         if is_known_to_be_away {
             world.run_for(Duration::from_secs(600));
         }
+
         world.remove(alice, CITY);
         assert_eq!(world.text(shop, alice, CITY), "Paris");
         let all = world
             .outcome(alice, allod_protocol::operations::view::AllUntold)
             .unwrap();
         assert_eq!(all["shop"].selectors, [CITY.parse().unwrap()]);
+
         world.heal();
         world.run_for(Duration::from_secs(400));
         assert_eq!(

@@ -99,6 +99,7 @@ fn every_end_stops_later_versions_and_removes_nothing() {
             },
         );
         world.remove(shop, "invoice/8");
+
         match end {
             "revoke" => drop(world.revoke(shop, &grant)),
             "expire" => world.run_for(Duration::from_secs(4_000)),
@@ -106,6 +107,7 @@ fn every_end_stops_later_versions_and_removes_nothing() {
             "we forget" => world.forget(alice, shop),
             _ => world.give_back(alice, &grant),
         }
+
         world.set(shop, "invoice/7/total", "13");
         assert_eq!(given(&mut world, alice), ["12", "20"], "{end}");
         assert_eq!(
@@ -250,6 +252,7 @@ fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
             ..ImportItem::new(format!("advert/{number}").parse().unwrap(), fields)
         }
     };
+
     world.done(
         shop,
         command::Import::new((0..120).map(item).collect(), "adverts.csv"),
@@ -264,6 +267,7 @@ fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
     );
     world.give_back(alice, &grant);
     let mut after = None;
+
     while let (_, Some(next)) = world.done(
         alice,
         command::RemoveGift {
@@ -428,6 +432,7 @@ fn giving_one_invoice_gives_no_draft_that_is_written_before_or_after_it() {
         },
     );
     assert_eq!(given(&mut world, alice), ["20", "30", "thank you"]);
+
     give(&mut world, shop, "invoice/7/total", "12").unwrap();
     assert_eq!(given(&mut world, alice), ["12", "20", "30", "thank you"]);
     assert!(matches!(

@@ -38,6 +38,7 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
         world.read(shop, alice, CITY),
         Err(Refusal::GivenBack { .. })
     ));
+
     world.settle();
     let view = world.grant_of(alice, &grant);
     assert_eq!(
@@ -48,6 +49,7 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
         [Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)),
         [0, 0]
     );
+
     let written = world.peer(alice, shop).mine_seq;
     world.set(alice, CITY, "Lyon");
     assert_eq!(world.peer(alice, shop).mine_seq, written);
@@ -83,6 +85,7 @@ fn only_its_holder_gives_a_grant_back() {
         ),
         Err(Refusal::OwnGrant { .. })
     ));
+
     let bank = world.vendor("bank");
     world.pair(alice, bank);
     world.settle();

@@ -44,6 +44,7 @@ fn each_of_many_relationships_goes_on_in_a_new_log() {
     for vendor in &vendors {
         world.pair(alice, *vendor);
     }
+
     world.settle();
     let home = backup(&world, alice);
     world.put_back(alice, home);
@@ -70,9 +71,11 @@ fn a_pairing_that_was_never_confirmed_is_gone_with_the_home_and_can_be_done_agai
     let kept =
         |world: &World| world.inspect(alice, |tx| Relationship::page(tx, None, 9).unwrap().len());
     assert_eq!(kept(&world), 1);
+
     let home = backup(&world, alice);
     world.put_back(alice, home);
     assert_eq!(kept(&world), 0);
+
     world.run_for(Duration::from_secs(1_000));
     world.pair(alice, shop);
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
@@ -88,6 +91,7 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
     world.nodes[shop.0].disk = home;
     evil.tells(&mut world, &Body::Closed(Closed {}), None);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
+
     let home = backup(&world, alice);
     world.put_back(alice, home);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
@@ -102,6 +106,7 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
             )
             .is_err()
     );
+
     // Taking back works still.
     world.revoke(alice, &grant);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
@@ -113,6 +118,7 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     let home = backup(&world, alice);
     world.set(alice, CITY, "Lyon");
     world.settle();
+
     // The files were copied back, as if there were no restore.
     world.stop(alice);
     world.nodes[alice.0].disk = home;
@@ -121,6 +127,7 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     let frozen =
         |world: &World| world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().frozen);
     assert_eq!(frozen(&world), Some(Freeze::WeAreOlder));
+
     let home = backup(&world, alice);
     world.put_back(alice, home);
     world.settle();
@@ -128,6 +135,7 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
         (world.peer(alice, shop).state, frozen(&world)),
         (PeerState::Restored, None)
     );
+
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.settle();
@@ -149,6 +157,7 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     for _ in 0..4 {
         world.run_for(MONTH);
     }
+
     let generations = world.inspect(shop, |tx| {
         let relationship = Relationship::named(tx, "alice").unwrap();
         relationship
@@ -161,9 +170,11 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
         generations.iter().all(|generation| *generation > 0),
         "{generations:?}"
     );
+
     world.put_back(alice, home);
     world.run_for(Duration::from_secs(1_000));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
+
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.settle();
@@ -185,12 +196,14 @@ fn who_lost_a_grant_is_told_what_was_taken_back_of_it_too() {
     world.revoke_fields(alice, shop, &[PHONE]);
     world.settle();
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
+
     world.put_back(shop, home);
     world.settle();
     world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     assert_eq!(world.refused(shop, alice, PHONE), Code::Revoked);
+
     let held = world.grants(shop, Direction::Held);
     assert_eq!((held.len(), &held[0].grant), (1, &grant));
     world.verify(shop);
@@ -229,6 +242,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.revoke(alice, &first);
     world.revoke_fields(alice, shop, &[PHONE]);
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
+
     world.put_back(shop, home);
     world.settle();
     assert_eq!(
@@ -236,6 +250,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
         Some(Unconfirmed::Untold),
         "it may be a thief"
     );
+
     world.believe(alice, shop);
     // It states that it holds neither, which is no signed confirmation that it dropped the revoked
     // data.
@@ -244,6 +259,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
         Some(Unconfirmed::Lost)
     );
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     world.stop(shop);
     world.settle();
     world.revoke(alice, &second);
@@ -288,6 +304,7 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
         let (mut world, alice, shop, _) = lent(seed);
         let home = backup(&world, shop);
         world.set(alice, PHONE, "0123");
+
         // Alice notices the cut only after the shop is back, restored.
         world.cut(alice, shop);
         let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
@@ -301,12 +318,14 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
                 other => panic!("{other:?}"),
             }
         };
+
         // The entries of the ended log reached nobody, so the field is lent again in the new one.
         assert_eq!(
             (told[0].state, told[0].because),
             (Delivery::Queued, Some(Hindrance::Offline)),
             "{seed}"
         );
+
         world.settle();
         world.run_for(Duration::from_secs(800));
         world.resume(alice, shop);
@@ -335,12 +354,14 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
         world.put_back(shop, home);
         let before = world.peer(alice, shop);
         assert!(before.next_visit.is_some());
+
         world.give(alice, command::Sync { peer: None });
         (0..steps).for_each(|_| assert!(world.step()));
         if world.peer(alice, shop).mine_seq != before.mine_seq {
             assert!(steps > 1, "no loan was made during the call");
             return;
         }
+
         let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
         let (_, told) = world.told(alice, command).unwrap();
         assert_eq!(

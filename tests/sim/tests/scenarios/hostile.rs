@@ -37,6 +37,7 @@ fn every_recorded_frame_played_back_changes_nothing() {
     world.settle();
     let frames = world.wiretap.take().unwrap();
     assert!(frames.len() > 10);
+
     let before = [alice, shop].map(|node| world.nodes[node.0].disk.rows().clone());
     let link = world.network.links_of(world.nodes[shop.0].process())[0];
     for frame in &frames {
@@ -46,6 +47,7 @@ fn every_recorded_frame_played_back_changes_nothing() {
         }
         world.run_for(Duration::from_millis(50));
     }
+
     world.settle();
     for (node, before) in [alice, shop].into_iter().zip(before) {
         let after = world.nodes[node.0].disk.rows();
@@ -73,6 +75,7 @@ fn noise_of_all_sizes_changes_nothing() {
         }
         world.run_for(Duration::from_millis(20));
     }
+
     world.settle();
     assert_eq!(world.nodes[shop.0].disk.rows(), &before);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -96,6 +99,7 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
         PeerState::Frozen,
         "it is older than what it signed"
     );
+
     let status = world.done(alice, command::Status {});
     assert_eq!(status.older_than, ["shop"]);
     let (_, told) = world.told(alice, set("contact/me/city", "Nice")).unwrap();
@@ -104,6 +108,7 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
         Some(Hindrance::OlderCopy),
         "nobody is told that it goes out later"
     );
+
     world.run_for(Duration::from_secs(400));
     assert!(
         !world
@@ -111,11 +116,13 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
             .contains(&"Nice".to_owned()),
         "a frozen node lends nothing"
     );
+
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
     assert_eq!(
         world.outcome(alice, command).unwrap_err().code(),
         Code::Forked
     );
+
     // The person can still take back what this old home knows.
     let (_, told) = world
         .told(
@@ -129,6 +136,7 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
         (told[0].state, told[0].because),
         (command::Delivery::Delivered, None)
     );
+
     world.run_for(Duration::from_secs(400));
     assert_eq!(
         world.peer(shop, alice).state,
@@ -150,6 +158,7 @@ fn a_vendor_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+
     world.stop(shop);
     world.nodes[shop.0].disk = yesterday;
     world.start(shop);
@@ -170,6 +179,7 @@ fn a_lying_disk_that_loses_a_revocation_is_noticed() {
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
+
     world.crash(alice);
     world.set_mood(alice, Mood::Honest);
     world.start(alice);
@@ -185,6 +195,7 @@ fn two_copies_of_one_home_that_both_speak_are_frozen_out_and_revoking_works() {
     let (mut world, alice, shop, _) = lent(115);
     world.set(alice, "contact/me/street", "3 rue des Lilas");
     let copy = world.nodes[alice.0].disk.clone();
+
     // The first copy says one thing while nobody listens, the second another.
     world.stop(shop);
     world.settle();
@@ -200,6 +211,7 @@ fn two_copies_of_one_home_that_both_speak_are_frozen_out_and_revoking_works() {
         world.text(shop, alice, "contact/me/email"),
         "alice@example.org"
     );
+
     world.stop(alice);
     world.nodes[alice.0].disk = first;
     world.start(alice);
@@ -233,6 +245,7 @@ fn a_revocation_arrives_whichever_clock_is_wrong_and_both_sides_name_the_other_c
             world.peer(alice, shop).concerns,
             [Concern::ClockBehind { minutes: 3 }]
         );
+
         world.set_clock_ahead(alice, 0);
         world.set_clock_ahead(shop, 0);
         world.done(alice, command::Sync { peer: None });
@@ -250,6 +263,7 @@ fn the_next_entry_heals_a_head_from_clocks_that_were_both_a_year_ahead() {
         world.set(alice, "contact/me/city", city);
         world.settle();
     }
+
     world.run_for(Duration::from_secs(8 * 86_400));
     assert_eq!(
         world.text(shop, alice, "contact/me/city"),
@@ -267,6 +281,7 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(Duration::from_secs(120));
     assert_eq!(world.peer(shop, alice).lease_until, lease_until);
+
     let before = world.steps;
     world.run_for(Duration::from_secs(7_200));
     assert!(
@@ -274,6 +289,7 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
         "{} steps of two nodes whose clocks differ",
         world.steps - before
     );
+
     world.run_for(Duration::from_secs(7 * 86_400));
     let refusal = world.read(shop, alice, "contact/me/city").unwrap_err();
     assert_eq!(
@@ -283,6 +299,7 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
             minutes: 120
         }
     );
+
     world.set_clock_ahead(alice, 0);
     world.done(alice, command::Sync { peer: None });
     world.run_for(Duration::from_secs(600));
@@ -314,6 +331,7 @@ fn two_vendors_share_no_sixteen_bytes_of_ours() {
     for vendor in [bank, shop] {
         world.grant(alice, vendor, ["contact/me/city", "transaction/*/amount"]);
     }
+
     world.settle();
     let rows = |node: NodeId| {
         let disk = &world.nodes[node.0].disk;
@@ -352,6 +370,7 @@ fn hellos_again(world: &mut World, to: NodeId, count: u16) -> Vec<Vec<u8>> {
             _ => None,
         });
     let (route, generation, noise) = hello.expect("somebody said hello to it");
+
     let again = |number: u16| {
         let mut id = [1; 16];
         id[..2].copy_from_slice(&number.to_le_bytes());
@@ -392,6 +411,7 @@ fn a_hello_said_again_by_a_stranger_keeps_nobody_from_calling() {
     world.crash(shop);
     world.run_for(Duration::from_secs(90));
     assert!(!world.peer(alice, shop).online);
+
     world.inject(alice, Channel::Session, hello);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
@@ -409,10 +429,12 @@ fn hellos_said_again_by_the_thousand_end_no_session() {
         world.inject(alice, Channel::Session, hello);
         world.run_for(Duration::from_millis(5));
     }
+
     world.wiretap = Some(Vec::new());
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
+
     let honest = world
         .wiretap
         .iter()
@@ -443,6 +465,7 @@ fn what_a_stranger_does_after_a_hello_said_again_is_not_held_against_the_peer() 
     let Ok(SessionRequest::Hello { session, .. }) = SessionRequest::decode(&hello) else {
         panic!("it was a hello")
     };
+
     let junk = SessionRequest::Sealed {
         session,
         counter: 0,
@@ -474,6 +497,7 @@ fn a_hello_played_back_takes_no_session_over() {
     };
     let before = line(&world);
     let frames = world.wiretap.take().unwrap();
+
     let hellos: Vec<_> = frames
         .into_iter()
         .filter(|frame| {
@@ -484,10 +508,12 @@ fn a_hello_played_back_takes_no_session_over() {
         })
         .collect();
     assert!(!hellos.is_empty() && before.is_some());
+
     for hello in hellos {
         world.inject(hello.to, hello.channel, hello.bytes);
         world.run_for(Duration::from_millis(50));
     }
+
     for (number, text) in ["Lyon", "Nice"].into_iter().enumerate() {
         world.set(alice, "contact/me/city", text);
         world.settle();

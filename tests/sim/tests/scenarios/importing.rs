@@ -66,6 +66,7 @@ fn a_company_keeps_the_right_number_whatever_the_order_of_the_file() {
         ],
     );
     world.settle();
+
     let view = import(
         &mut world,
         alice,
@@ -73,6 +74,7 @@ fn a_company_keeps_the_right_number_whatever_the_order_of_the_file() {
         Consent::Missing,
     );
     assert_eq!((view.counts.unchanged, view.held_back.len()), (2, 0));
+
     for (path, number) in [
         ("contact/jan/phone", "111"),
         ("contact/jan/phone_2", "222"),
@@ -102,6 +104,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
         2
     );
     assert_eq!(world.text(shop, alice, "contact/jan/phone"), "111");
+
     let import_id = import(&mut world, alice, newer(), Consent::Given)
         .so_far
         .import
@@ -112,6 +115,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
         world.refused(shop, alice, "contact/jan/phone_2"),
         allod_protocol::model::refusal::Code::NotFound
     );
+
     world.done(
         alice,
         command::UndoImport {
@@ -138,6 +142,7 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
     );
     assert_eq!((view.counts.new, view.held_back.len()), (2, 0));
     assert_eq!(world.column(shop, alice, "contact", "phone").len(), 2);
+
     let undo = |consent| command::UndoImport {
         import: view.so_far.import.unwrap().long(),
         consent,
@@ -145,6 +150,7 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
     };
     let asked = world.done(alice, undo(Consent::Missing));
     assert_eq!((asked.removed, asked.held_back.len()), (0, 2));
+
     world.done(alice, undo(Consent::Given));
     world.settle();
     assert!(world.column(shop, alice, "contact", "phone").is_empty());

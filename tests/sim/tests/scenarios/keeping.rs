@@ -37,12 +37,14 @@ fn how_far_each_has_the_others_log_is_shown() {
     world.settle();
     let ours = world.peer(alice, shop);
     let theirs = world.peer(shop, alice);
+
     // The grant with its keys, and the value.
     assert_eq!((ours.mine_seq, ours.queued), (before + 2, 0));
     assert_eq!(
         (ours.mine_seq, ours.theirs_seq),
         (theirs.theirs_seq, theirs.mine_seq)
     );
+
     world.stop(shop);
     world.settle();
     world.grant(alice, shop, ["contact/me/city"]);
@@ -66,6 +68,7 @@ fn what_was_acknowledged_is_there_after_a_crash() {
             world.start(alice);
         }
     }
+
     for number in 0..100 {
         assert_eq!(
             world.own(alice, &format!("contact/c{number}/name")),
@@ -93,6 +96,7 @@ fn both_sides_logs_verify_after_a_busy_day() {
             world.settle();
         }
     }
+
     world.verify(alice);
     world.verify(shop);
 }
@@ -122,6 +126,7 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
         log::own(&tx, &relationship).unwrap().next > 4,
         "there are entries before and after the second"
     );
+
     harm(&mut tx, &relationship);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
@@ -143,6 +148,7 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
         ["verify-body"],
         "what is signed does not open"
     );
+
     let sealed_anew = found_after(|tx, shop| {
         let of = log::kept_header(tx, shop.id.scope(shop.my_log), 2)
             .unwrap()
@@ -158,6 +164,7 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
             Padding::Padme,
         )
         .unwrap();
+
         let sealed = seal(
             &stored.key(),
             Domain::EntryBody,
@@ -173,18 +180,21 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
         ["verify-body"],
         "what opens is not what is signed"
     );
+
     let missing = found_after(|tx, shop| tx.delete(&header(shop, 2)));
     assert_eq!(
         missing,
         ["verify-missing", "verify-broken"],
         "the one after it follows nothing"
     );
+
     let forged = found_after(|tx, shop| {
         let mut signed = tx.get_raw(&header(shop, 2)).unwrap().unwrap();
         *signed.last_mut().unwrap() ^= 1;
         tx.put_raw(&header(shop, 2), signed);
     });
     assert_eq!(forged, ["verify-signature", "verify-broken"]);
+
     let moved = found_after(|tx, shop| {
         let third = tx.get_raw(&header(shop, 3)).unwrap().unwrap();
         tx.put_raw(&header(shop, 2), third);
@@ -194,6 +204,7 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
         ["verify-broken", "verify-broken"],
         "in the place of another, and no longer before the next"
     );
+
     let headless = found_after(|tx, shop| {
         let key = Key::own_log(shop.id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
@@ -218,6 +229,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let relationship = Relationship::named(&tx, "shop").unwrap();
     let logs = incarnation::logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");
+
     for (former, _) in &logs[..2] {
         tx.delete(&Key::entry(
             relationship.id.scope(*former),
@@ -225,6 +237,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
             EntryPart::Header,
         ));
     }
+
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
     let view = world.done(alice, view::Verify { peer: None });
@@ -268,11 +281,13 @@ fn a_record_takes_so_many_fields_and_a_field_so_long_a_value_and_no_more() {
     for number in 0..FIELDS_PER_RECORD_MAX {
         world.set(alice, &format!("thing/wide/f{number}"), "x");
     }
+
     let more = world.outcome(alice, set("thing/wide/one-more", "x"));
     assert!(
         matches!(more, Err(Refusal::TooManyFields { .. })),
         "{more:?}"
     );
+
     let long = world.outcome(alice, set("thing/long/text", &"x".repeat(VALUE_MAX_BYTES)));
     assert!(
         matches!(long, Err(Refusal::ValueTooLarge { .. })),
@@ -287,6 +302,7 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
     for number in 0..5 {
         world.set(alice, &format!("thing/t{number}/name"), "x");
     }
+
     let mut seen = Vec::new();
     let mut after = None;
     for _ in 0..3 {
@@ -298,6 +314,7 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
         seen.extend(listing.items.into_iter().map(|one| one.record.to_string()));
         after = listing.next;
     }
+
     seen.sort();
     let all: Vec<String> = (0..5).map(|number| format!("thing/t{number}")).collect();
     assert_eq!((seen, after), (all, None));

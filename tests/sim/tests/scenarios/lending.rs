@@ -41,6 +41,7 @@ fn a_vendor_reads_what_is_lent_follows_changes_and_nothing_after_the_revocation(
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.set(alice, "contact/me/city", "Lyon");
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     world.revoke(alice, &grant);
@@ -148,6 +149,7 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_peer_was_away() {
     );
     let (_, told) = world.told(alice, once).unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
+
     world.set(alice, "contact/me/city", "Lyon");
     world.set(alice, "transaction/1/amount", "100");
     world.set(alice, "transaction/3/amount", "3");
@@ -190,6 +192,7 @@ fn what_is_lent_once_and_cut_again_is_still_the_version_of_the_moment() {
     ] {
         world.set(alice, path, "old");
     }
+
     world.stop(shop);
     world.settle();
     let all = [
@@ -199,6 +202,7 @@ fn what_is_lent_once_and_cut_again_is_still_the_version_of_the_moment() {
         "transaction/*/id",
     ];
     world.grant_on(alice, shop, all, mode(Mode::Once));
+
     // When a payload is rebuilt, the lent version is told from newer ones by its time.
     world.run_for(Duration::from_millis(10));
     for path in [
@@ -208,6 +212,7 @@ fn what_is_lent_once_and_cut_again_is_still_the_version_of_the_moment() {
     ] {
         world.set(alice, path, "newer");
     }
+
     // The payload that holds the street is withdrawn, and the rest is rebuilt when the shop is
     // back.
     world.revoke_fields(alice, shop, &["contact/me/street"]);
@@ -236,10 +241,12 @@ fn a_column_brings_later_records_too_and_no_record_ids() {
             &format!("{day}.50"),
         );
     }
+
     world.grant(alice, bank, ["transaction/*/amount"]);
     world.settle();
     let expected: Vec<String> = (10..30).map(|day| format!("{day}.50")).collect();
     assert_eq!(world.column(bank, alice, "transaction", "amount"), expected);
+
     let listed = world.listed(bank, alice, "transaction");
     assert!(
         listed
@@ -247,6 +254,7 @@ fn a_column_brings_later_records_too_and_no_record_ids() {
             .all(|(id, _)| id.starts_with("transaction/p-")),
         "{listed:?}"
     );
+
     world.set(alice, "transaction/2026-04-01/amount", "99.50");
     world.settle();
     assert!(
@@ -284,12 +292,14 @@ fn a_column_of_ids_tells_the_ids_that_it_lends() {
     world.grant(alice, bank, ["transaction/*/id"]);
     world.settle();
     assert_eq!(world.column(bank, alice, "transaction", "id"), ["rent"]);
+
     world.set(alice, "transaction/food/amount", "30");
     world.settle();
     assert_eq!(
         world.column(bank, alice, "transaction", "id"),
         ["food", "rent"]
     );
+
     let record: RecordPath = "transaction/food".parse().unwrap();
     world.remove(alice, &record.to_string());
     world.settle();
@@ -309,11 +319,13 @@ fn one_change_reaches_three_vendors_and_revoking_one_leaves_two() {
         world.pair(alice, *vendor);
         grants.push(world.grant(alice, *vendor, ["contact/me/city"]));
     }
+
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     for vendor in &vendors {
         assert_eq!(world.text(*vendor, alice, "contact/me/city"), "Lyon");
     }
+
     world.revoke(alice, &grants[1]);
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
@@ -353,6 +365,7 @@ fn a_holder_that_is_cut_off_stops_reading_at_the_end_of_the_grant() {
     };
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.cut(alice, shop);
     world.run_for(Duration::from_secs(61));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
@@ -371,9 +384,11 @@ fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.run_for(Duration::from_secs(30));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.run_for(Duration::from_secs(31));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Expired);
+
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(2 * DAY);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
@@ -382,6 +397,7 @@ fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
         0,
         "a head dated after the end confirms it, and the cell goes"
     );
+
     let refused = world
         .outcome(alice, command::RevokeGrant { grant })
         .unwrap_err();
@@ -395,6 +411,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant_on(alice, shop, ["contact/me/city"], mode(Mode::Reference));
     world.settle();
+
     // The count resets every hour, so the test starts on the hour.
     let to_the_hour = 3_600_000 - world.wall(alice).as_millis() % 3_600_000;
     world.run_for(Duration::from_millis(to_the_hour + 1_000));
@@ -410,6 +427,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
         matches!(refused, Refusal::TooManyReads { most: 60, .. }),
         "{refused:?}"
     );
+
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     // Two of one grant in one command count as two.
@@ -423,9 +441,11 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
             ),
         )
     };
+
     for _ in 0..29 {
         twice(&mut world).unwrap();
     }
+
     let refused = twice(&mut world);
     assert!(
         matches!(refused, Err(Refusal::TooManyReads { most: 60, .. })),
@@ -436,6 +456,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
         "Paris",
         "one is left"
     );
+
     let (_, entries, _) = world.done(alice, view::GrantDetail { grant });
     let served = entries
         .iter()
@@ -457,10 +478,12 @@ fn more_entries_than_a_message_holds_all_arrive() {
             &format!("value {number}"),
         );
     }
+
     for number in 0..400 {
         let field = format!("contact/me/f{number}");
         world.granted(alice, shop, &[&field], Terms::default());
     }
+
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     for number in 0..400 {
@@ -488,6 +511,7 @@ fn a_long_column_arrives_whole_while_it_changes() {
             world.run_for(Duration::from_secs(1));
         }
     }
+
     world.settle();
     world.grant(alice, bank, ["transaction/*/amount"]);
     world.set(alice, "transaction/02499/amount", "changed");
@@ -496,6 +520,7 @@ fn a_long_column_arrives_whole_while_it_changes() {
     world.settle();
     let column = world.column(bank, alice, "transaction", "amount");
     assert_eq!(column.len(), 2_501);
+
     for text in ["changed", "changed too", "fresh"] {
         assert!(column.contains(&text.to_owned()), "{text}");
     }
@@ -509,6 +534,7 @@ fn a_value_of_the_largest_size_is_lent() {
     for field in ["one", "two", "three"] {
         world.set(alice, &format!("document/scan/{field}"), &large);
     }
+
     world.grant(
         alice,
         shop,
@@ -519,6 +545,7 @@ fn a_value_of_the_largest_size_is_lent() {
         ],
     );
     world.settle();
+
     for field in ["one", "two", "three"] {
         assert_eq!(
             world
@@ -560,12 +587,14 @@ fn a_lease_is_neither_shorter_than_the_shortest_nor_longer_than_the_longest() {
         world.command(alice, command)
     };
     let moment = Duration::from_millis(1);
+
     for outside in [LEASE_MIN - moment, LEASE_MAX + moment] {
         assert!(
             matches!(lend(outside), Came::Answer(Err(Refusal::BadLease { .. }))),
             "{outside:?}"
         );
     }
+
     for within in [LEASE_MIN, LEASE_MAX] {
         assert!(matches!(lend(within), Came::Answer(Ok(_))), "{within:?}");
     }
@@ -582,6 +611,7 @@ fn an_entry_that_is_more_than_a_messages_share_arrives_by_itself() {
         for (field, size) in sizes {
             world.set(alice, &format!("document/scan/{field}"), &"x".repeat(size));
         }
+
         world.grant(alice, shop, ["document/scan/one", "document/scan/two"]);
         world.settle();
         for (field, size) in sizes {
@@ -624,6 +654,7 @@ fn what_has_left_in_part_is_not_said_to_be_delivered() {
         world.set(alice, path, "old");
         world.grant(alice, shop, [path]);
     }
+
     world.settle();
     // The city is on its way when both change: its newer value waits for that, and the street's
     // leaves at once.
@@ -639,6 +670,7 @@ fn what_has_left_in_part_is_not_said_to_be_delivered() {
         )
         .unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
+
     world.settle();
     assert_eq!(
         paths.map(|path| world.text(shop, alice, path)),
@@ -667,6 +699,7 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
         );
         world.outcome(alice, command).unwrap_err()
     };
+
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
         assert!(
             matches!(refused(selectors, None), Refusal::BadSelection { .. }),
@@ -684,6 +717,7 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
         Code::NotFound,
         "it has no street"
     );
+
     for mode in [Mode::Once, Mode::Reference] {
         let terms = Terms {
             mode,
@@ -701,6 +735,7 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
         );
     }
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
+
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
         let lending = world
             .grant_command(alice, shop, selectors, &Terms::default())
@@ -727,11 +762,13 @@ fn what_arrived_lies_ready_no_more() {
     for path in ["contact/me/city", "transaction/1/amount"] {
         world.set(alice, path, "old");
     }
+
     world.grant(alice, shop, ["contact/me/city", "transaction/*/amount"]);
     world.settle();
     world.set(alice, "contact/me/city", "new");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "new");
+
     let keys = world.nodes[alice.0].disk.rows().keys();
     let payloads = keys
         .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
@@ -750,6 +787,7 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
     for path in ["contact/me/city", "contact/me/street"] {
         world.set(alice, path, "Paris");
     }
+
     let terms = |mode| Terms {
         mode,
         until: Some(Duration::from_secs(60)),
@@ -760,6 +798,7 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
     world.stop(shop);
     world.settle();
     world.grant_on(alice, shop, ["contact/me/street"], terms(Mode::Once));
+
     let left = |world: &World| {
         let keys = world.nodes[alice.0].disk.rows().keys();
         let payloads = keys
@@ -772,9 +811,11 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
         (2, 2),
         "keys and cells of the second are on their way"
     );
+
     world.run_for(Duration::from_secs(61));
     assert_eq!(left(&world), (0, 0));
     assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Awaited);
+
     world.start(shop);
     world.run_for(2 * DAY);
     assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Confirmed);
@@ -794,6 +835,7 @@ fn a_column_of_long_values_arrives_whole_however_many_entries_it_takes() {
     for number in 0..40 {
         world.set(alice, &format!("note/n-{number}/text"), &long(number));
     }
+
     world.grant(alice, shop, ["note/*/text"]);
     world.settle();
     let mut arrived = world.column(shop, alice, "note", "text");
@@ -825,6 +867,7 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
         );
         values.len()
     };
+
     for first in (0..2_200).step_by(200) {
         let items = (first..first + 200).map(item).collect();
         world.done(alice, command::Import::new(items, "bank.csv"));
@@ -889,6 +932,7 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
     {
         world.set(alice, path, text);
     }
+
     let selectors = ["contact/me/city", "transaction/*/amount"]
         .map(|selector| selector.parse().unwrap())
         .to_vec();
@@ -900,6 +944,7 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
             missing: Missing::Refused,
         },
     );
+
     let mut shown: Vec<(String, String)> = values
         .into_iter()
         .map(|view| (view.path, view.value.to_string()))
@@ -933,6 +978,7 @@ fn what_takes_more_than_one_entry_is_not_said_to_be_delivered_with_the_first() {
     for scan in scans {
         world.set(alice, scan, "none yet");
     }
+
     world.grant(alice, shop, scans);
     world.settle();
     let items = scans.map(|path| set(path, &"x".repeat(200 * 1024)).items.remove(0));
@@ -946,6 +992,7 @@ fn what_takes_more_than_one_entry_is_not_said_to_be_delivered_with_the_first() {
         )
         .unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
+
     world.settle();
     assert_eq!(
         world.text(shop, alice, "document/scan/two").len(),
@@ -968,10 +1015,12 @@ fn all_of_a_column_that_is_lent_once_lies_ready_at_once() {
             )],
         )
     };
+
     for first in (0..2_000).step_by(200) {
         let items = (first..first + 200).map(amount).collect();
         world.done(alice, command::Import::new(items, "bank.csv"));
     }
+
     world.granted(alice, shop, &["transaction/*/amount"], mode(Mode::Once));
     assert!(
         world.stored_grants(alice, Direction::Given)[0]

@@ -43,6 +43,7 @@ fn everything_arrives_over_rough_lines() {
             world.granted(alice, shop, &[&field], Default::default());
             world.set(alice, &field, &format!("new {number}"));
         }
+
         let gone = world.grants(alice, allod_protocol::step::command::Direction::Given)[0].clone();
         world.revoke(alice, &gone.grant);
         world.run_for(Duration::from_secs(1_200));
@@ -60,6 +61,7 @@ fn everything_arrives_over_rough_lines() {
                 );
             }
         }
+
         world.verify(alice);
         world.verify(shop);
     }
@@ -84,6 +86,7 @@ fn a_cut_line_heals_and_all_that_fell_due_arrives_as_one() {
         "what is due costs no entry while the peer is away"
     );
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.heal();
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "city 49");
@@ -107,6 +110,7 @@ fn who_lost_power_is_back_before_its_peer_knows_that_it_was_gone() {
     let since = world.happened.len();
     world.crash(alice);
     world.start(alice);
+
     // The shop has two lines to her, and finds out within two minutes that nobody is at the end of
     // one.
     for (number, wait) in [3, 200].into_iter().enumerate() {
@@ -116,6 +120,7 @@ fn who_lost_power_is_back_before_its_peer_knows_that_it_was_gone() {
         world.run_for(Duration::from_secs(3));
         assert_eq!(world.text(shop, alice, "contact/me/city"), city);
     }
+
     let offline = world.happened[since..]
         .iter()
         .any(|(who, what)| *who == shop && what.event == "peer_offline");
@@ -139,6 +144,7 @@ fn a_peer_that_was_away_for_a_year_gets_the_newest() {
         world.run_for(Duration::from_secs(30 * 86_400));
         world.set(alice, "contact/me/city", &format!("month {month}"));
     }
+
     world.revoke(alice, &other);
     world.start(shop);
     world.run_for(Duration::from_secs(700));
@@ -158,6 +164,7 @@ fn a_vendor_that_moves_is_found_again_through_its_profile() {
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
+
     // The vendor dials Alice, who has not moved, tells her its new address, and she finds it there.
     world.move_away(shop);
     world.run_for(Duration::from_secs(400));
@@ -181,6 +188,7 @@ fn a_change_reaches_a_vendor_by_a_hint_over_a_third_node() {
     world.pair(relay, bank);
     world.pair(relay, shop);
     world.settle();
+
     // Alice and the shop lose each other, and have no reason to dial for a while.
     world.cut(alice, shop);
     world.run_for(Duration::from_secs(900));

@@ -84,6 +84,7 @@ fn a_peer_speaks_for_its_own_grants_only() {
     let foreign = foreign.unwrap().id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let now = world.wall(alice);
+
     let line = UseLine {
         grant: foreign,
         selector: 0,
@@ -92,6 +93,7 @@ fn a_peer_speaks_for_its_own_grants_only() {
         from: now,
         to: now,
     };
+
     let cell = CellRef {
         selector: 0,
         record: None,
@@ -132,12 +134,14 @@ fn a_peer_speaks_for_its_own_grants_only() {
             "{body:?} was answered with an entry"
         );
     }
+
     let row = world
         .stored_grants(alice, Direction::Given)
         .into_iter()
         .find(|row| row.id == foreign)
         .unwrap();
     assert_eq!((row.ended, row.purge, row.uses), (None, Purge::None, 0));
+
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(bank, alice, "contact/me/city"), "Lyon");
@@ -155,6 +159,7 @@ fn a_live_read_under_a_grant_of_another_mode_or_past_its_end_is_refused() {
             nonce: [nonce; 16],
         })
     };
+
     let Met::Answer(answer) = evil.tells(&mut world, &read(1), None) else {
         panic!("an answer")
     };
@@ -162,6 +167,7 @@ fn a_live_read_under_a_grant_of_another_mode_or_past_its_end_is_refused() {
         answer.entries.iter().all(|entry| entry.payload.is_empty()),
         "a follow grant is not read live"
     );
+
     world.revoke(alice, &grant.long());
     let Met::Answer(answer) = evil.tells(&mut world, &read(2), None) else {
         panic!("an answer")
@@ -191,6 +197,7 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
             ..head
         },
     ];
+
     for promise in promises {
         let mut message = evil.message(&world, Vec::new());
         message.heads = vec![evil.signs(
@@ -207,6 +214,7 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
         world.peek(shop, alice, "contact/me/city").as_deref(),
         Some("Paris")
     );
+
     // A valid head counts, but no longer than the lease.
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(
@@ -218,11 +226,13 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
         },
     )];
     assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
+
     world.run_for(Duration::from_secs(590));
     assert_eq!(
         world.peek(shop, alice, "contact/me/city").as_deref(),
         Some("Paris")
     );
+
     world.run_for(Duration::from_secs(20));
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
@@ -243,6 +253,7 @@ fn of_two_heads_of_one_millisecond_the_one_that_promises_more_counts() {
         message.heads = vec![evil.signs(&world, Head { until, ..head })];
         assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
     }
+
     world.run_for(Duration::from_secs(60));
     assert_eq!(
         world.peek(shop, alice, "contact/me/city").as_deref(),
@@ -260,6 +271,7 @@ fn two_entries_with_one_number_are_a_fork_and_both_are_kept() {
         Met::Answer(_)
     ));
     assert_eq!(world.asks(shop).len(), 1);
+
     world.nodes[alice.0].disk = before;
     evil.tells(&mut world, &asks_for_the_city(2), None);
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen);
@@ -270,6 +282,7 @@ fn two_entries_with_one_number_are_a_fork_and_both_are_kept() {
         "the second history is not acted on"
     );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
+
     // Nothing more is accepted, and the two do not exchange messages endlessly.
     let steps = world.steps;
     world.start(alice);
@@ -290,6 +303,7 @@ fn another_entry_under_a_number_that_was_taken_is_a_fork_also_where_no_head_says
         evil.tells(&mut world, &asks_for_the_city(1), None),
         Met::Answer(_)
     ));
+
     world.nodes[alice.0].disk = before;
     let sequence = evil.writes(&mut world, &asks_for_the_city(2), None);
     let mut message = evil.message(&world, evil.entries(&world, sequence..=sequence));
@@ -320,6 +334,7 @@ fn a_lower_head_that_contradicts_what_was_signed_is_a_fork_too() {
     )];
     evil.says(&mut world, &message);
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen);
+
     let proofs = world.inspect(shop, |tx| {
         tx.scan_raw(&Key::table(Table::ForkProofs), None, 9)
             .unwrap()
@@ -349,6 +364,7 @@ fn an_entry_with_any_part_changed_is_refused_and_nothing_of_it_is_kept() {
     let entry = evil.entries(&world, sequence..=sequence).remove(0);
     let before = rows(&world, shop);
     let mut changed = Vec::new();
+
     for part in 0..4 {
         let mut one = entry.clone();
         let bytes = [
@@ -362,6 +378,7 @@ fn an_entry_with_any_part_changed_is_refused_and_nothing_of_it_is_kept() {
         bytes[place] ^= 1;
         changed.push(one);
     }
+
     let mut short = entry.clone();
     short.header.pop();
     changed.push(short);
@@ -371,6 +388,7 @@ fn an_entry_with_any_part_changed_is_refused_and_nothing_of_it_is_kept() {
         evil = Evil::takes_over(&mut world, alice, shop);
     }
     assert!(rows(&world, shop) == before, "something was kept");
+
     let message = evil.message(&world, vec![entry]);
     assert!(
         matches!(evil.says(&mut world, &message), Met::Answer(_)),
@@ -387,6 +405,7 @@ fn entries_of_another_log_and_entries_without_those_before_are_not_taken() {
     world.settle();
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = rows(&world, shop);
+
     // The victim gets its own entries back, and entries that were meant for another peer.
     let reflected = evil.received(&world);
     let elsewhere = Evil::takes_over(&mut world, alice, bank).entries(&world, 1..=1);
@@ -396,6 +415,7 @@ fn entries_of_another_log_and_entries_without_those_before_are_not_taken() {
         assert_eq!(evil.says(&mut world, &message), Met::Silence);
         evil = Evil::takes_over(&mut world, alice, shop);
     }
+
     // The second of two, alone.
     evil.writes(
         &mut world,
@@ -435,6 +455,7 @@ fn a_grant_is_given_once_whatever_comes_later_under_its_id() {
         evil.tells(&mut world, &Body::Granted(again), None),
         Met::Answer(_)
     ));
+
     let held = world.stored_grants(shop, Direction::Held);
     assert_eq!(held.len(), 1);
     assert_eq!(held[0].selectors[0].selector.to_string(), "contact/me/city");
@@ -451,6 +472,7 @@ fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     assert_eq!(scanned.stage, PairingStage::Comparing);
+
     world.done(
         shop,
         command::Confirm {
@@ -478,6 +500,7 @@ fn a_peer_that_is_only_pending_can_neither_lend_nor_ask() {
     );
     assert!(world.runs(alice), "it goes on");
     assert!(world.asks(alice).is_empty());
+
     world.run_for(Duration::from_secs(7_200));
     assert!(world.known_peers(alice).is_empty(), "nobody confirmed here");
     assert_eq!(world.own(alice, "contact/me/city"), "Paris");
@@ -492,6 +515,7 @@ fn the_goodbye_of_a_peer_that_is_only_pending_harms_nobody() {
     evil.says(&mut world, &message);
     assert!(world.runs(alice), "it goes on");
     assert!(world.known_peers(alice).is_empty(), "the pairing is over");
+
     let late = world.done(
         alice,
         command::Confirm {
@@ -500,6 +524,7 @@ fn the_goodbye_of_a_peer_that_is_only_pending_harms_nobody() {
         },
     );
     assert_eq!(late.stage, PairingStage::Ended);
+
     world.run_for(Duration::from_secs(7_200));
     assert!(world.runs(alice));
     assert_eq!(world.own(alice, "contact/me/city"), "Paris");
@@ -512,6 +537,7 @@ fn a_flood_of_asks_is_bounded_and_of_kinds_unknown_is_kept_and_ignored() {
     for number in 0..100 {
         evil.writes(&mut world, &asks_for_the_city(number), None);
     }
+
     evil.writes(
         &mut world,
         &Body::Unknown {
@@ -545,6 +571,7 @@ fn a_message_with_more_entries_than_one_may_hold_is_refused_whole() {
             None,
         );
     }
+
     let entries = evil.entries(&world, before + 1..=evil.written(&world));
     assert!(entries.len() > ENTRIES_PER_SYNC_MAX);
     let message = evil.message(&world, entries);
@@ -565,11 +592,13 @@ fn an_acknowledgement_that_cannot_be_harms_only_whoever_sends_it() {
     message.have[0].sequence = 1;
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
+
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     assert_eq!(world.peer(alice, bank).state, PeerState::Paired);
+
     world.set(alice, "contact/me/city", "Lyon");
     world.revoke(alice, &grant.long());
     world.settle();
@@ -641,6 +670,7 @@ fn a_reader_that_does_not_count_is_served_its_number_in_an_hour_and_told_once() 
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut served = BTreeSet::new();
     let mut told = BTreeSet::new();
+
     for number in 0..READS_PER_HOUR + 20 {
         let nonce = [u8::try_from(number).unwrap(); 16];
         let read = Body::Read(Read {
@@ -652,6 +682,7 @@ fn a_reader_that_does_not_count_is_served_its_number_in_an_hour_and_told_once() 
         let Met::Answer(answer) = evil.tells(&mut world, &read, None) else {
             panic!("real keys are answered")
         };
+
         for entry in answer.entries {
             let one = if entry.payload.is_empty() {
                 &mut told
@@ -680,6 +711,7 @@ fn reads_under_a_grant_that_was_taken_back_do_not_grow_its_owners_log() {
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut answers = BTreeSet::new();
+
     for number in 0..20 {
         let read = Body::Read(Read {
             grant,
@@ -706,6 +738,7 @@ fn nothing_more_is_read_of_a_peer_that_showed_two_histories_although_it_was_a_mo
         Met::Answer(_)
     ));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.nodes[alice.0].disk = before;
     evil.tells(&mut world, &asks_for_the_city(2), None);
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);

@@ -61,6 +61,7 @@ fn a_column_brings_the_values_and_records_that_it_had() {
         world.set(alice, &format!("transaction/{record}/amount"), "older");
         world.set(alice, &format!("transaction/{record}/amount"), "old");
     }
+
     world.stop(shop);
     lends_once(
         &mut world,
@@ -68,6 +69,7 @@ fn a_column_brings_the_values_and_records_that_it_had() {
         shop,
         &["transaction/*/amount", "transaction/*/id"],
     );
+
     // Its payload is withdrawn, and the other values are packed again.
     world.remove(alice, "transaction/3");
     writes_in_the_past(
@@ -98,6 +100,7 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
         if !is_noted {
             forgets_where_it_lent(&mut world, alice);
         }
+
         let backup = backup(&world, alice);
         world.put_back(alice, backup);
         world.settle();

@@ -34,6 +34,7 @@ fn a_detail_for_one_company_reaches_no_other_under_the_same_name() {
         for company in [shop, early, late] {
             world.grant(alice, company, ["only_for/*/id"]);
         }
+
         world.grant_on(alice, early, [CODE], terms());
         world.set(alice, &path, "4711");
         world.set(alice, "only_for/me/door_code", "for nobody");
@@ -41,13 +42,16 @@ fn a_detail_for_one_company_reaches_no_other_under_the_same_name() {
         world.grant_on(alice, shop, [CODE], terms());
         world.settle();
         assert_eq!(codes(&mut world, shop, alice), ["4711"]);
+
         world.set(alice, &path, "0815");
         world.settle();
         let newest = if mode == Mode::Once { "4711" } else { "0815" };
         assert_eq!(codes(&mut world, shop, alice), [newest]);
+
         for other in [early, late] {
             assert_eq!(codes(&mut world, other, alice), [""; 0]);
         }
+
         let by_name = world.grant_command(alice, late, &[&path], &terms());
         assert!(matches!(
             world.outcome(alice, by_name),

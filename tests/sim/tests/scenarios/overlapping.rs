@@ -35,6 +35,7 @@ fn seen(world: &mut World, shop: NodeId) -> Vec<(String, bool)> {
         let fields = loan.records.iter().flat_map(|(_, fields)| fields);
         seen.extend(fields.map(|(_, value)| (value.to_string(), loan.as_of.is_some())));
     }
+
     seen.sort();
     seen
 }
@@ -85,6 +86,7 @@ fn loans_that_follow_changes_add_up_to_one_address_with_each_part_once() {
     ] {
         world.set(alice, path, text);
     }
+
     world.grant(alice, shop, [STREET, CITY]);
     world.grant(alice, shop, [STREET, POSTCODE]);
     let texts = Vec::from_iter(seen(&mut world, shop).into_iter().map(|(text, _)| text));

@@ -161,6 +161,7 @@ fn a_borrower_does_not_speak_as_the_lender_nor_a_lender_as_the_borrower() {
     };
     let before = all(&world);
     let now = world.wall(alice);
+
     let gone = CellRef {
         selector: 0,
         record: None,
@@ -176,6 +177,7 @@ fn a_borrower_does_not_speak_as_the_lender_nor_a_lender_as_the_borrower() {
         from: now,
         to: now,
     };
+
     for (body, payload) in [
         (
             Body::Keys(KeysChanged {
@@ -230,6 +232,7 @@ fn a_borrower_does_not_speak_as_the_lender_nor_a_lender_as_the_borrower() {
         );
         assert!(all(&world) == before, "{body:?} changed something");
     }
+
     // A future time is not accepted as a time of use.
     let line = UseLine {
         to: Timestamp::NEVER,
@@ -251,6 +254,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
     for path in [CITY, STREET] {
         world.set(alice, path, "Paris");
     }
+
     let own = world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
     world.done(alice, command::WithdrawAsk { ask: own });
     world.settle();
@@ -264,6 +268,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
             .state
     };
     let asked = AskId::from_bytes([1; 16]);
+
     let ends = |end| {
         Body::Answered(Answered {
             ask: asked,
@@ -276,6 +281,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
         &asks_for(1, &[CITY]),
         None
     )));
+
     // What the person looks at does not become something else before she answers.
     evil.tells(&mut world, &asks_for(1, &[CITY, STREET]), None);
     let shown = world
@@ -291,6 +297,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
             .collect::<Vec<_>>(),
         [CITY]
     );
+
     evil.tells(&mut world, &ends(AskEnd::Declined), None);
     for (number, ask) in [(1, asked), (2, withdrawn)] {
         let granted = Granted {
@@ -309,6 +316,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
         AskState::Withdrawn,
         "what is over is not granted"
     );
+
     world.answer_ask(alice, &shown.ask, &[]);
     evil.tells(&mut world, &ends(AskEnd::Withdrawn), None);
     assert_eq!(
@@ -353,11 +361,13 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
         .unwrap()
         .id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
+
     // The payload is built at once, and is in flight when the relationship freezes.
     world.grant_on(alice, shop, [STREET], mode(Mode::Once));
     let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
+
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let message = evil.message(&world, Vec::new());
     let Met::Answer(answer) = evil.says(&mut world, &message) else {
@@ -366,11 +376,13 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     assert!(
         !answer.entries.is_empty() && answer.entries.iter().all(|entry| entry.payload.is_empty())
     );
+
     let key = world.inspect(shop, |tx| {
         Relationship::named(tx, "alice").unwrap().their_key()
     });
     let head = answer.heads[0].verified(&key).unwrap();
     assert_eq!(head.until, head.at);
+
     evil.tells(&mut world, &asks_for(1, &[CITY]), None);
     let granted = Body::Granted(grants(1, world.wall(alice)));
     evil.tells(&mut world, &granted, Some(&keys(1)));
@@ -385,6 +397,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     };
     assert!(answer.entries.iter().all(|entry| entry.payload.is_empty()));
     assert!(world.asks(alice).is_empty() && world.stored_grants(alice, Direction::Held).is_empty());
+
     let written = world.peer(alice, shop).mine_seq;
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -393,6 +406,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
         written,
         "not even that there is a new version"
     );
+
     world.revoke(alice, &follows.long());
     evil.tells(
         &mut world,
@@ -418,6 +432,7 @@ fn a_closed_peer_neither_asks_nor_lends_and_stays_closed() {
     let granted = Body::Granted(grants(1, world.wall(alice)));
     evil.tells(&mut world, &granted, Some(&keys(1)));
     assert!(world.asks(alice).is_empty() && world.stored_grants(alice, Direction::Held).is_empty());
+
     let message = evil.knows_more(&world, 1_000_000);
     evil.says(&mut world, &message);
     assert_eq!(world.peer(alice, shop).state, PeerState::Closed);
@@ -429,6 +444,7 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = rows(&world, shop, Table::FieldKeys);
     let now = world.wall(alice);
+
     // An old removal, which changes nothing, and a cell that belongs to none of the places that are
     // named.
     let gone = CellRef {
@@ -442,6 +458,7 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
         cells: vec![vec![1; 64].into()],
     }
     .encode();
+
     for (body, payload) in [
         (Body::Granted(grants(1, now)), Some(keys(2))),
         (Body::Granted(grants(1, now)), Some(keys(0))),
@@ -490,6 +507,7 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
         );
     }
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     // If one selector exists, the others do not matter.
     assert!(is_taken(&evil.tells(
         &mut world,
@@ -517,12 +535,14 @@ fn a_grant_is_good_from_its_arrival_and_for_no_longer_than_a_lease_may_be() {
             &Body::Granted(granted),
             Some(&keys(1))
         )));
+
         let row = world
             .stored_grants(shop, Direction::Held)
             .into_iter()
             .find(|row| row.id.as_bytes() == &[number; 16]);
         assert_eq!(row.unwrap().lease(), Some(held));
     }
+
     let later = world.wall(alice).after(Duration::from_secs(86_400));
     let granted = Granted {
         selectors: vec!["contact/me/phone".parse().unwrap()],
@@ -533,6 +553,7 @@ fn a_grant_is_good_from_its_arrival_and_for_no_longer_than_a_lease_may_be() {
         &Body::Granted(granted),
         Some(&keys(1))
     )));
+
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
     assert!(
         matches!(refused, Refusal::NotArrived { .. }),
@@ -557,6 +578,7 @@ fn a_head_is_relied_on_until_it_says_and_no_longer() {
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(&world, head)];
     assert!(is_taken(&evil.says(&mut world, &message)));
+
     world.run_for(Duration::from_secs(40));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.run_for(Duration::from_secs(30));
@@ -572,6 +594,7 @@ fn a_head_below_what_was_verified_lengthens_nothing_however_new_it_is() {
     let mut message = evil.message(&world, evil.entries(&world, sequence..=sequence));
     message.heads.clear();
     assert!(is_taken(&evil.says(&mut world, &message)));
+
     let known = world.height_of(shop, alice);
     assert_eq!(known.0, sequence + 1);
     // A copy of her home from before that entry would sign this.
@@ -617,6 +640,7 @@ fn tells_city(
         let row = allod_protocol::sharing::grant::Grant::find(tx, shop.id, grant)
             .unwrap()
             .unwrap();
+
         let place = CellPlace {
             relationship: &shop.tag,
             log: shop.my_log,
@@ -627,6 +651,7 @@ fn tells_city(
             version,
             agreement: &row.agreement,
         };
+
         let plain = CellContent {
             at_s: 1,
             value: Value::text(text),
@@ -641,6 +666,7 @@ fn tells_city(
             &mut rng,
         )
     });
+
     let cell = CellRef {
         selector: 0,
         record: None,
@@ -652,6 +678,7 @@ fn tells_city(
         cells: vec![sealed.into()],
     }
     .encode();
+
     evil.tells(
         world,
         &Body::Cells(Cells {
@@ -673,6 +700,7 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
         &mut world, &mut evil, grant, 0, 1, "Paris"
     )));
     assert_eq!(city(&world).as_deref(), Some("Lyon"));
+
     let gone = |version| CellRef {
         selector: 0,
         record: None,
@@ -693,6 +721,7 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
         Some("Lyon"),
         "a former version was removed, not this one"
     );
+
     // A new epoch's cell leaves no key of an older one.
     let epoch = |place, epoch| {
         Body::Keys(KeysChanged {
@@ -705,11 +734,13 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
         &epoch(0, 1),
         Some(&keys(1))
     )));
+
     // The city is at version 3, since versions count per record.
     assert!(is_taken(&tells_city(
         &mut world, &mut evil, grant, 1, 4, "Nice"
     )));
     assert_eq!(city(&world).as_deref(), Some("Nice"));
+
     let scoped = world.scoped(shop, grant).unwrap();
     let kept = |world: &World, place| {
         let rows = world.inspect(shop, |tx| {
@@ -719,6 +750,7 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
         rows.into_iter().map(|(key, _)| key).collect::<Vec<_>>()
     };
     assert_eq!(kept(&world, 0), [Key::field_key(scoped, 0, 1)]);
+
     for number in [3, 2] {
         evil.tells(&mut world, &epoch(1, number), Some(&keys(1)));
     }
@@ -730,6 +762,7 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
         !kept(&world, 1).contains(&Key::field_key(scoped, 1, 2)),
         "an older epoch that comes late"
     );
+
     // Keys of what was taken back are not kept.
     evil.tells(
         &mut world,
@@ -787,6 +820,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         let message = evil.message(world, vec![entry]);
         evil.says(world, &message)
     });
+
     is_silenced(&mut world, &mut evil, |world, evil| {
         let mut message = evil.message(world, Vec::new());
         message.heads = vec![evil.signs(
@@ -798,6 +832,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         )];
         evil.says(world, &message)
     });
+
     is_silenced(&mut world, &mut evil, |world, evil| {
         let mut message = evil.message(world, Vec::new());
         message.have[0].log = other;
@@ -810,6 +845,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         ..message.clone()
     };
     assert!(is_taken(&evil.says(&mut world, &of(16, 16))));
+
     for more in [of(17, 1), of(1, 17)] {
         is_silenced(&mut world, &mut evil, |world, evil| evil.says(world, &more));
     }
@@ -846,6 +882,7 @@ fn a_session_is_spoken_over_its_own_line() {
         SessionAnswer::Unknown
     );
     assert!(world.asks(alice).is_empty());
+
     evil.sends(&mut world, sealed);
     assert_eq!(
         world.asks(alice).len(),
@@ -874,6 +911,7 @@ fn a_live_read_of_what_was_taken_back_or_is_over_brings_nothing() {
         let Met::Answer(answer) = evil.tells(world, &body, None) else {
             panic!("real keys are answered")
         };
+
         answer
             .entries
             .iter()
@@ -885,6 +923,7 @@ fn a_live_read_of_what_was_taken_back_or_is_over_brings_nothing() {
         (0, 1),
         "the street was taken back, the city is lent"
     );
+
     world.run_for(Duration::from_secs(60));
     assert_eq!(read(&mut world, 0), 0, "its time is over");
     assert!(world.runs(alice));
@@ -901,6 +940,7 @@ fn a_change_of_keys_is_begun_by_the_inviter_and_to_the_next_generation() {
         };
         Body::Rekey(Rekey { generation, step })
     };
+
     // Alice invited.
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     is_silenced(&mut world, &mut evil, |world, evil| {
@@ -929,11 +969,13 @@ fn a_change_of_keys_is_done_for_the_generation_that_it_was_begun_for() {
                 .next
         })
     };
+
     // Alice has said Start and Finish, and the shop has not heard the latter.
     let before = written(&world);
     while written(&world) < before + 2 {
         assert!(world.step());
     }
+
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let done = |generation| {
         Body::Rekey(Rekey {
@@ -962,6 +1004,7 @@ fn after_a_change_of_keys_a_copy_of_a_home_from_before_opens_no_session() {
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!((world.key_changes(alice), world.key_changes(shop)), (1, 1));
+
     world.crash(shop);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
@@ -976,9 +1019,11 @@ fn after_a_change_of_keys_a_copy_of_a_home_from_before_opens_no_session() {
             "the first route stays, for a side that is put back"
         );
     }
+
     world.stop(shop);
     let now = std::mem::replace(&mut world.nodes[shop.0].disk, before);
     assert!(Evil::greets(&mut world, shop, alice).is_none());
+
     world.nodes[shop.0].disk = now;
     assert!(
         Evil::greets(&mut world, shop, alice).is_some(),

@@ -31,6 +31,7 @@ fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
     let (id, text) = world.invitation(alice);
     let first = world.accepted(shop, &text);
     assert_eq!(first.stage, PairingStage::Comparing);
+
     let second = world.accepted(thief, &text);
     assert_eq!(second.stage, PairingStage::Ended);
     assert_eq!(second.ended, Some(Refusal::InvitationUsed {}));
@@ -52,6 +53,7 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
             peer: "alice".to_owned()
         })
     );
+
     world.settle();
     assert_eq!(
         world.pairing(alice, id, PairingStage::Open).ended,
@@ -61,6 +63,7 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
         [alice, shop].map(|node| world.known_peers(node).len()),
         [1, 1]
     );
+
     // Giving a petname says that this is another node at the same address.
     let (_, text) = world.invitation(alice);
     let named = world.outcome(
@@ -98,6 +101,7 @@ fn an_expired_invitation_is_refused_by_both_sides() {
         world.pairing(alice, id, PairingStage::Open).ended,
         Some(Refusal::PairingTimedOut {})
     );
+
     let refused = world
         .outcome(
             shop,
@@ -108,6 +112,7 @@ fn an_expired_invitation_is_refused_by_both_sides() {
         )
         .unwrap_err();
     assert_eq!(refused.code(), Code::Expired);
+
     // A scanner whose clock is wrong comes as far as the inviter.
     world.set_clock_ahead(shop, -3_600_000);
     let ended = world.accepted(shop, &text);
@@ -123,6 +128,7 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     world.stop(alice);
     let ended = world.accepted(shop, &text);
     assert_eq!(ended.ended, Some(Refusal::InviterSilent {}));
+
     // One that is reached and never answers.
     world.start(alice);
     let (_, text) = world.invitation(alice);
@@ -158,6 +164,7 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     world.settle();
     let there = world.pairing(shop, scanned.id, PairingStage::Comparing);
     assert_eq!(there.stage, PairingStage::Ended);
+
     for node in [alice, shop] {
         let peers = world.done(node, command::Peers {});
         assert!(peers.is_empty(), "{peers:?}");
@@ -172,6 +179,7 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     let (_, text) = world.invitation(alice);
     world.accepted(shop, &text);
     assert_eq!(world.peer(alice, shop).state, PeerState::Pending);
+
     world.run_for(Duration::from_secs(620));
     for (node, name) in [(alice, "shop"), (shop, "alice")] {
         let refused = world
@@ -204,6 +212,7 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     world.settle();
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
     assert!(world.outcome(alice, command).is_err());
+
     world.run_for(Duration::from_secs(620));
     let refused = world
         .outcome(
@@ -232,6 +241,7 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     );
     world.crash(alice);
     world.start(alice);
+
     world.done(
         shop,
         command::Confirm {
@@ -265,6 +275,7 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
         } else {
             world.cut(alice, bob);
         }
+
         world.done(
             alice,
             command::Confirm {
@@ -273,6 +284,7 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
             },
         );
         assert_eq!(world.peer(alice, bob).state, PeerState::Paired);
+
         world.run_for(Duration::from_secs(700));
         if !ends {
             let shown = world.pairing(bob, scanned.id, PairingStage::Waiting);
@@ -283,18 +295,21 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
                 })
             );
         }
+
         world.run_for(Duration::from_secs(86_400));
         if ends {
             world.start(bob);
         } else {
             world.heal();
         }
+
         world.run_for(Duration::from_secs(600));
         assert_eq!(
             world.peer(bob, alice).state,
             PeerState::Paired,
             "ended: {ends}"
         );
+
         world.set(alice, "contact/me/city", "Paris");
         world.grant(alice, bob, ["contact/me/city"]);
         world.settle();
@@ -319,6 +334,7 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
     world.stop(bob);
     world.run_for(Duration::from_secs(86_400));
     assert!(world.known_peers(alice).is_empty());
+
     world.start(bob);
     world.run_for(Duration::from_secs(6 * 86_400));
     assert_eq!(
@@ -435,6 +451,7 @@ fn of_many_who_race_for_one_invitation_one_wins() {
         .collect();
     world.settle();
     let mut comparing = 0;
+
     for ticket in tickets {
         let allod_sim::world::Came::Answer(Ok((view, _))) = world.came_of(ticket) else {
             panic!("a pairing");
@@ -461,6 +478,7 @@ fn a_person_who_cannot_be_dialled_scans_a_vendor_and_keeps_in_touch() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.crash(shop);
     world.start(shop);
     world.set(alice, "contact/me/city", "Lyon");
@@ -485,6 +503,7 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
         world.pairing(alice, id, PairingStage::Open).ended,
         Some(Refusal::PairingCancelled {})
     );
+
     let late = world.accepted(shop, &text);
     assert_eq!(
         late.ended.map(|refusal| refusal.code()),
@@ -507,6 +526,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         } else {
             ((shop, scanned.id), (alice, id))
         };
+
         world.done(
             yes.0,
             command::Confirm {
@@ -525,12 +545,14 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
         world.settle();
         let ended = world.pairing(yes.0, yes.1, PairingStage::Waiting);
         assert_eq!(ended.stage, PairingStage::Ended, "seed {seed}");
+
         // The pairing ends by the decline, and not by its ten-minute timeout.
         assert_eq!(
             ended.ended.map(|refusal| refusal.code()),
             Some(Code::Declined),
             "seed {seed}"
         );
+
         for node in [alice, shop] {
             assert!(world.runs(node), "seed {seed}: a node stopped");
             let peers = world.done(node, command::Peers {});
@@ -554,6 +576,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
         let shop = world.vendor("shop");
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
+
         world.done(
             alice,
             command::Confirm {
@@ -570,6 +593,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
             },
         );
         world.run_for(Duration::from_millis(2 * seed));
+
         if seed % 2 == 0 {
             world.done(
                 alice,
@@ -581,6 +605,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
         } else {
             world.forget(alice, shop);
         }
+
         world.settle();
         let known = [alice, shop].map(|node| {
             world
@@ -609,6 +634,7 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
             },
         );
     }
+
     world.settle();
     world.wiretap = Some(Vec::new());
     world.done(
@@ -648,6 +674,7 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     );
     world.settle();
     world.cut(alice, bob);
+
     world.done(
         bob,
         command::Confirm {
@@ -656,6 +683,7 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
         },
     );
     assert_eq!(world.peer(bob, alice).state, PeerState::Paired);
+
     world.forget(alice, bob);
     world.run_for(Duration::from_secs(600));
     world.heal();
@@ -702,6 +730,7 @@ fn a_petname_is_what_a_peer_calls_itself_as_far_as_there_is_room_for_a_number() 
         let shop = world.vendor(name);
         world.pair(alice, shop);
     }
+
     let room = "s".repeat(56);
     let expected = [
         names[0].clone(),
@@ -773,12 +802,14 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
         invitations(&mut world, alice, command::Invitations {}),
         expected
     );
+
     world.run_for(Duration::from_secs(121));
     expected.insert(left, "expired");
     assert_eq!(
         invitations(&mut world, alice, command::Invitations {}),
         expected
     );
+
     let (last, text) = world.invitation(alice);
     // Whatever nobody used is closed, and what was used stays that.
     expected.extend([(left, "cancelled"), (last, "cancelled")]);
@@ -786,11 +817,13 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
         invitations(&mut world, alice, command::CancelInvitations {}),
         expected
     );
+
     let late = world.accepted(shop, &text);
     assert_eq!(
         late.ended.map(|refusal| refusal.code()),
         Some(Code::Expired)
     );
+
     world.run_for(Duration::from_secs(3 * 3_600));
     assert_eq!(
         invitations(&mut world, alice, command::Invitations {}),
@@ -805,6 +838,7 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
     for _ in 0..INVITATIONS_MAX {
         world.invitation(alice);
     }
+
     let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite::new(lifetime));
     let refused = invite(&mut world, Duration::from_secs(120)).unwrap_err();
     assert_eq!(
@@ -813,6 +847,7 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
             most: INVITATIONS_MAX as u64
         }
     );
+
     world.run_for(Duration::from_secs(121));
     for lifetime in [
         Duration::ZERO,
@@ -842,6 +877,7 @@ fn so_many_pairings_wait_for_their_people_at_once() {
             "{number}"
         );
     }
+
     let (_, text) = world.invitation(inviters[0]);
     let accept = || command::Accept {
         text: text.clone(),
@@ -927,6 +963,7 @@ fn a_pairing_that_nobody_confirms_is_erased_also_after_a_restart() {
         }
     }
     assert_eq!(world.known_peers(alice).len(), 1);
+
     world.run_for(Duration::from_secs(620));
     world.start(shop);
     world.run_for(Duration::from_secs(60));
@@ -951,6 +988,7 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
         Ok(view) => assert_eq!(view.stage, PairingStage::Open),
         other => panic!("{other:?}"),
     }
+
     world.accepted(alice, &text);
     assert_eq!(
         world.pairing(shop, id, PairingStage::Open).stage,
@@ -975,6 +1013,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
         Ok(PairRequest::Third { attempt, .. }) => Some(attempt),
         _ => None,
     });
+
     world.done(
         shop,
         command::Confirm {
@@ -993,6 +1032,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
         .encode(),
     );
     world.run_for(Duration::from_secs(1));
+
     world.done(
         alice,
         command::Confirm {
@@ -1027,6 +1067,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
     world.network.lines.most_us = 7_000_000;
     world.wiretap = Some(Vec::new());
     let began_us = world.now_us;
+
     let ticket = world.give(
         alice,
         command::Accept {
@@ -1044,6 +1085,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
     {
         assert!(world.step());
     }
+
     world.network.lines.lost = 1_000_000;
     let Came::Answer(outcome) = world.awaited_within(ticket, ACCEPT_WITHIN) else {
         panic!("it is answered")

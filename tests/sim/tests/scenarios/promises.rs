@@ -40,6 +40,7 @@ fn life() -> (World, NodeId) {
     for path in [CITY, STREET] {
         world.set(alice, path, "Paris");
     }
+
     world.grant(alice, shop, [CITY, STREET]);
     let ended = world.grant(alice, bank, [CITY]);
     let gym = world.vendor("gym");
@@ -135,6 +136,7 @@ fn a_revocation_cannot_be_forgotten() {
         grant.save(tx);
     });
     assert_eq!(revived.as_deref(), Some("I2: a grant that ended goes on"));
+
     let lent_again = said(|tx| {
         let mut grant = only_grant(tx, "shop");
         grant.selectors[1].taken_back = None;
@@ -144,6 +146,7 @@ fn a_revocation_cannot_be_forgotten() {
         lent_again.as_deref(),
         Some("I2: it is forgotten that a selector was taken back")
     );
+
     let dropped = said(|tx| {
         let grant = only_grant(tx, "bank");
         tx.delete(&Key::ended_grant(grant.relationship, grant.id));
@@ -165,6 +168,7 @@ fn what_was_agreed_stays_what_it_is() {
         longer.as_deref(),
         Some("I3: what was agreed became something else")
     );
+
     let turned = said(|tx| {
         let mut grant = only_grant(tx, "shop");
         grant.direction = Direction::Held;
@@ -174,6 +178,7 @@ fn what_was_agreed_stays_what_it_is() {
         turned.as_deref(),
         Some("I3: what was agreed became something else")
     );
+
     let others: [fn(&mut Grant); 4] = [
         |grant| grant.agreement = [9; 32],
         |grant| grant.selectors.push(grant.selectors[0].clone()),
@@ -203,6 +208,7 @@ fn nothing_is_lent_under_a_grant_that_ended_or_to_somebody_else() {
         ended.as_deref(),
         Some("I1: something is lent under a grant that was taken back")
     );
+
     let over = said(|tx| {
         let mut grant = grant_with_gym(tx, Direction::Given);
         tx.now.wall = tx.now.wall.after(Duration::from_secs(3_600));
@@ -212,6 +218,7 @@ fn nothing_is_lent_under_a_grant_that_ended_or_to_somebody_else() {
         over.as_deref(),
         Some("I1: something is lent under a grant that ended")
     );
+
     let borrowed = said(|tx| {
         let mut grant = grant_with_gym(tx, Direction::Held);
         hands_over(tx, "gym", &mut grant);
@@ -220,6 +227,7 @@ fn nothing_is_lent_under_a_grant_that_ended_or_to_somebody_else() {
         borrowed.as_deref(),
         Some("I1: something is lent under a grant of another")
     );
+
     let elsewhere = said(|tx| {
         let mut grant = only_grant(tx, "shop");
         hands_over(tx, "bank", &mut grant);
@@ -239,6 +247,7 @@ fn no_log_and_no_head_goes_back() {
         tx.put(&key, &own);
     });
     assert_eq!(own.as_deref(), Some("I4: our own log went back"));
+
     let exchanged = said(|tx| {
         let key = Key::own_log(peer(tx, "shop").id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
@@ -249,6 +258,7 @@ fn no_log_and_no_head_goes_back() {
         exchanged.as_deref(),
         Some("I4: our log to a peer became another")
     );
+
     let had = said(|tx| {
         let key = Key::own_log(peer(tx, "shop").id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
@@ -259,6 +269,7 @@ fn no_log_and_no_head_goes_back() {
         had.as_deref(),
         Some("I4: what a peer has of our log went back")
     );
+
     let theirs = |change: fn(&mut TheirLog)| {
         said(|tx| {
             let key = Key::their_log(peer(tx, "shop").id);
@@ -280,6 +291,7 @@ fn no_log_and_no_head_goes_back() {
         theirs(|their| their.head = None).as_deref(),
         Some("I4: the highest head of a peer went back")
     );
+
     let earlier = theirs(|their| {
         let head = their.head.as_mut().expect("the shop signed heads");
         head.at = allod_protocol::model::time::Timestamp::from_millis(head.at.as_millis() - 1);

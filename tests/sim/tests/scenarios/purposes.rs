@@ -68,6 +68,7 @@ fn a_second_grant_makes_no_holder_sign_a_purpose_that_it_did_not_name() {
             &[PHONE, "contact/me/street"],
             mode,
         );
+
         // A field is read through the cache, a whole record from the store.
         for path in [PHONE, "contact/me"] {
             let Err(Refusal::SeveralPurposes { purposes, .. }) = read(&mut world, shop, path, None)
@@ -80,6 +81,7 @@ fn a_second_grant_makes_no_holder_sign_a_purpose_that_it_did_not_name() {
                 delivery
             );
         }
+
         world.settle();
         let used = world.used(alice, shop);
         assert!(
@@ -90,6 +92,7 @@ fn a_second_grant_makes_no_holder_sign_a_purpose_that_it_did_not_name() {
             read(&mut world, shop, PHONE, Some(SELLING)).unwrap(),
             [selling.as_str()]
         );
+
         world.revoke(alice, &selling);
         assert_eq!(
             read(&mut world, shop, PHONE, None).unwrap(),
@@ -109,6 +112,7 @@ fn a_named_purpose_never_falls_back_to_a_grant_for_another() {
         read(&mut world, shop, PHONE, Some(DELIVERY)),
         Err(Refusal::OtherPurpose { .. })
     ));
+
     let delivery = world.grant(alice, shop, [PHONE]);
     world.revoke(alice, &delivery);
     // The first read after a start waits for the lender, and keeps its purpose meanwhile.

@@ -89,6 +89,7 @@ fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &Sync, w
         )
     });
     assert_eq!(evil.says(world, said), Met::Silence, "{what}");
+
     let after = world.inspect(victim, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         (
@@ -107,6 +108,7 @@ fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
     let second = world.vendor("second");
     let (_, text) = world.invitation(alice);
     let home = backup(&world, alice);
+
     // Somebody used it since, which the backup does not know.
     assert_eq!(world.accepted(first, &text).stage, PairingStage::Comparing);
     world.put_back(alice, home);
@@ -129,6 +131,7 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
     world.pair(alice, gym);
     world.grant(alice, gym, [CITY]);
     world.settle();
+
     // The shop was restored once, so that two logs ended.
     let early = backup(&world, shop);
     world.put_back(shop, early);
@@ -136,6 +139,7 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
     let with_shop = logs(&world, alice, "shop");
     let with_gym = logs(&world, alice, "gym");
     assert_eq!((with_shop.len(), with_gym.len()), (4, 2));
+
     let home = backup(&world, shop);
     for taken in &with_shop[..3] {
         world.stop(shop);
@@ -151,6 +155,7 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
         assert_eq!(evil.says(&mut world, &said), Met::Silence, "{taken:?}");
         assert_eq!(logs(&world, alice, "shop"), with_shop);
     }
+
     for taken in &with_gym {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
@@ -170,6 +175,7 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
         assert_eq!(logs(&world, alice, "gym"), with_gym);
     }
     assert!(logs(&world, alice, "shop").contains(&with_gym[0]));
+
     world.verify(alice);
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -189,6 +195,7 @@ fn one_that_waits_is_content_with_nothing_but_a_statement() {
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+
     world.stop(shop);
     let theirs = backup(&world, shop);
     for body in [
@@ -208,6 +215,7 @@ fn one_that_waits_is_content_with_nothing_but_a_statement() {
             "{}",
             body.name()
         );
+
         let command = command::Resume {
             peer: "shop".to_owned(),
         };
@@ -239,6 +247,7 @@ fn what_is_stated_can_be_read_again_whatever_epochs_a_lender_names() {
         Some(&payload),
     );
     assert_eq!(said, Met::Silence);
+
     let home = backup(&world, shop);
     world.put_back(shop, home);
     let query = view::Log {
@@ -269,6 +278,7 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
                 world.stored_grants(alice, Direction::Given)[0].selectors[0].epoch,
             )
         };
+
         let mut evil = if comes_back {
             let begun = begins_with(
                 &mut world,
@@ -284,6 +294,7 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
         } else {
             Evil::takes_over(&mut world, shop, alice)
         };
+
         // The waits are short, since the liar answers no request and loses its link after half a
         // minute.
         world.run_for(Duration::from_secs(1));
@@ -315,11 +326,13 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     world.put_back(alice, home);
     world.settle();
     world.set(alice, CITY, "Nice");
+
     // A peer that reconnects is sent all that is due to it.
     world.stop(shop);
     world.start(shop);
     world.run_for(Duration::from_secs(800));
     assert!(world.peer(alice, shop).online);
+
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
@@ -335,6 +348,7 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
             .any(|name| ["Cells", "Keys", "Granted"].contains(&name.as_str())),
         "{sent:?}"
     );
+
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.settle();
@@ -357,9 +371,11 @@ fn what_lay_ready_in_a_log_that_ended_is_withdrawn() {
         })
     };
     assert!(ready(&world) > 0);
+
     world.put_back(shop, home);
     world.run_for(Duration::from_secs(800));
     assert_eq!(ready(&world), 0);
+
     world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, PHONE), "1");
@@ -373,6 +389,7 @@ fn no_head_of_a_log_that_ended_is_relied_on() {
         world.set(alice, CITY, &format!("City {n}"));
         world.settle();
     }
+
     let head = |world: &World| {
         world.inspect(shop, |tx| {
             let relationship = Relationship::named(tx, "alice").unwrap();
@@ -394,6 +411,7 @@ fn no_head_of_a_log_that_ended_is_relied_on() {
         of_new.until, of_new.at,
         "it promises nothing before its person says so"
     );
+
     world.resume(alice, shop);
     for _ in 0..2 {
         world.run_for(MONTH);
@@ -416,11 +434,13 @@ fn what_is_read_live_is_suspended_too() {
     );
     world.settle();
     assert_eq!(world.text(shop, alice, PHONE), "1");
+
     let home = backup(&world, alice);
     world.put_back(alice, home);
     world.settle();
     assert_eq!(world.grant_of(alice, &live).state, GrantState::Suspended);
     assert_eq!(world.refused(shop, alice, PHONE), Code::LeaseOver);
+
     world.believe(shop, alice);
     assert_eq!(world.refused(shop, alice, PHONE), Code::NoGrant);
     world.resume(alice, shop);
@@ -449,11 +469,13 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
         let [first, second] = homes;
         world.put_back(alice, first);
         assert_eq!(stands(&world, alice, "shop"), (true, false), "it waits");
+
         if both {
             // They dial each other at once, and each accepts the other's offer in the other's
             // session.
             world.restore(shop, second);
         }
+
         world.start(shop);
         world.run_for(Duration::from_secs(800));
         world.believe(shop, alice);
@@ -473,11 +495,13 @@ fn keys_of_before_a_restore_open_no_session_after_it() {
         world.run_for(MONTH);
     }
     assert!(world.key_changes(alice) > 0, "keys changed");
+
     world.stop(alice);
     let lost = backup(&world, alice);
     world.put_back(alice, home);
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
+
     world.stop(alice);
     // A thief has the lost machine's data, and connects with its newest keys.
     world.nodes[alice.0].disk = lost;
@@ -511,6 +535,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
     world.set(alice, PHONE, "1");
     world.stop(shop);
     let unheard = world.grant(alice, shop, [PHONE]);
+
     // Alice accepts the shop's new log. The shop never gets her answer, and her next backup has its
     // log.
     let mut evil = Evil::comes_back(&mut world, shop, alice).expect("the first keys are known");
@@ -519,6 +544,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
         ..evil.message(&world, evil.entries(&world, 1..=evil.written(&world)))
     };
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+
     let home = backup(&world, alice);
     world.put_back(alice, home);
     world.start(shop);
@@ -531,6 +557,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
         GrantState::Revoked,
         "its holder never heard of it"
     );
+
     world.believe(alice, shop);
     world.believe(shop, alice);
     world.set(alice, CITY, "Lyon");
@@ -563,6 +590,7 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
             .offer
             .map(|(_, chain)| (LogId::from_bytes([7; 16]), chain));
     });
+
     silenced("a log of its victim", &mut |world, evil, _| {
         let log = world.inspect(alice, |tx| {
             let relationship = Relationship::named(tx, "shop").unwrap();
@@ -574,6 +602,7 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
         "how far it has a log that ended",
         &mut |world, evil, said| said.have.push(evil.have(world)),
     );
+
     for body in [
         Body::Closed(Closed {}),
         statement(vec![too_far()], Vec::new()),
@@ -584,6 +613,7 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
         is_dropped(&mut world, alice, &mut evil, &said, &body.name());
     }
+
     // Unmodified, it is accepted.
     world.stop(shop);
     world.nodes[shop.0].disk = home;
@@ -631,6 +661,7 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
         panic!("it is taken")
     };
     assert!(!answer.entries.is_empty());
+
     world.resume(alice, shop);
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
@@ -661,6 +692,7 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
             // The shop's new home never heard of the grant, or of its end.
             world.restore(shop, before);
         }
+
         world.start(shop);
         world.settle();
         if !backup_of_holder {
@@ -668,6 +700,7 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
             world.put_back(alice, later);
             assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
         }
+
         world.run_for(Duration::from_secs(800));
         if backup_of_holder {
             assert_eq!(
@@ -710,6 +743,7 @@ fn a_log_begins_once_in_a_session() {
     let mut evil = Evil::comes_back(&mut world, shop, alice).unwrap();
     let said = first_words(&world, &evil);
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+
     let mut again = Evil::comes_back(&mut world, shop, alice).unwrap();
     let said = first_words(&world, &again);
     evil.offer = again.offer;
@@ -745,6 +779,7 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
     }
+
     let query = view::Log {
         peer: None,
         since: None,
@@ -775,10 +810,12 @@ fn a_command_that_waits_is_answered_also_if_the_peer_begins_a_log_badly() {
         there.says(&mut world, &nothing_wrong),
         Met::Answer(_)
     ));
+
     let begun = begins_with(&mut world, shop, alice, None, &Body::Closed(Closed {}));
     let (mut evil, said) = begun.expect("the first keys are known");
     let waits = world.give(alice, command::RevokeGrant { grant });
     assert_eq!(evil.says(&mut world, &said), Met::Silence);
+
     world.run_for(Duration::from_secs(10));
     let came = world.came_of(waits);
     assert!(matches!(came, Came::Answer(Ok(_))), "{came:?}");
@@ -790,6 +827,7 @@ fn who_states_the_grants_of_others_moves_nothing() {
     let home = backup(&world, shop);
     let id = world.stored_grants(alice, Direction::Given)[0].id;
     let of_ours = |live: Vec<(u16, u32)>| Stated { grant: id, live };
+
     // These state our grant as lent to us, a selector that does not exist, and one selector twice.
     for body in [
         statement(vec![of_ours(vec![(0, 0)])], vec![of_ours(vec![(0, 0)])]),
@@ -806,9 +844,11 @@ fn who_states_the_grants_of_others_moves_nothing() {
         world.nodes[shop.0].disk = home.clone();
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
         assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
+
         world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
         assert!(world.runs(alice));
+
         let row = &world.stored_grants(alice, Direction::Given)[0];
         assert!(
             row.ended.is_none() && row.selectors.len() == 1 && row.direction == Direction::Given
@@ -830,11 +870,13 @@ fn nobody_begins_anew_without_end() {
         world.break_link(evil.link());
         matches!(met, Met::Answer(_))
     };
+
     for round in 0..RESTORES_AHEAD_MAX {
         assert!(begins(&mut world), "round {round}");
         world.run_for(Duration::from_secs(400));
     }
     assert!(!begins(&mut world));
+
     // After a month, one more restore is allowed.
     world.run_for(Duration::from_secs(31 * 86_400));
     assert!(begins(&mut world));
@@ -848,6 +890,7 @@ fn one_that_was_frozen_or_never_confirmed_is_not_found_by_the_first_keys() {
     let home = backup(&world, shop);
     evil.tells(&mut world, &Body::Closed(Closed {}), None);
     world.nodes[shop.0].disk = home;
+
     // Another entry in the same place: alice keeps both as a proof.
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     evil.tells(&mut world, &statement(Vec::new(), Vec::new()), None);
@@ -856,6 +899,7 @@ fn one_that_was_frozen_or_never_confirmed_is_not_found_by_the_first_keys() {
         Relationship::named(tx, "shop").unwrap().frozen.is_some()
     });
     assert!(frozen);
+
     let state = world.peer(alice, shop).state;
     let found = Evil::comes_back(&mut world, shop, alice).is_some();
     assert_eq!(found, state == PeerState::Closed, "{state:?}");
@@ -873,6 +917,7 @@ fn a_thief_who_says_nothing_under_the_first_keys_takes_no_line_of_the_peers() {
         matches!(evil.says(&mut world, &Sync::nothing()), Met::Answer(answer) if answer.is_nothing())
     );
     assert!(world.peer(alice, shop).online);
+
     world.set(alice, CITY, "Lyon");
     world.run_for(Duration::from_secs(2));
     assert_eq!(

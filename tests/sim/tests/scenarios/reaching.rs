@@ -137,12 +137,14 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
     let [used_boxes, unused_boxes] =
         [&used, &unused].map(|text| read_invitation(text).unwrap().boxes(Platform::Computer));
     assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
+
     restart(&mut world, &[ana]);
     let view = world.accepted(bo, &used);
     assert_eq!(
         (view.stage, view.markets),
         (PairingStage::Comparing, vec![url("one"), url("two")])
     );
+
     world.done(
         bo,
         command::Confirm {
@@ -178,6 +180,7 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
             .unwrap()
             .boxes(Platform::Computer)
     );
+
     restart(&mut world, &[shop]);
     assert_eq!(served(&world, shop), [Serves::Counter]);
     let view = world.accepted(ana, &code.text);
@@ -190,6 +193,7 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     );
     restart_later(&mut world, ana);
     assert_eq!(world.peer(shop, ana).via, Some(Via::Market));
+
     world.done(shop, Markets::Remove(url("one")));
     assert!(
         served(&world, shop).is_empty()
@@ -269,10 +273,12 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
         (&code.markets[..], &served(&world, shop)[..]),
         (&[url("one")][..], &[Serves::Counter][..])
     );
+
     for text in [&code.text, &world.invitation(shop).1] {
         let scanned = read_invitation(text).unwrap();
         assert!(scanned.named_boxes().len() == 1 && scanned.markets(Platform::Computer).is_empty());
     }
+
     world.pair(shop, ana);
     restart_later(&mut world, ana);
     assert_eq!(world.peer(ana, shop).via, Some(Via::Direct));
@@ -391,9 +397,11 @@ fn a_public_company_answers_its_code_at_its_box_too() {
             },
         )
         .text;
+
     let Scanned::Code(code) = read_invitation(&text).unwrap() else {
         panic!("it is a counter code")
     };
+
     let counter = box_for(&world, shop, Serves::Counter);
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
@@ -445,6 +453,7 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
     let (ana, bo) = friends(&mut world);
     restart(&mut world, &[ana, bo]);
     assert_eq!(world.peer(ana, bo).via, Some(Via::Market));
+
     // The shop has the private address of a connected peer too.
     let text = world
         .done(
@@ -519,6 +528,7 @@ fn a_box_serves_only_whom_it_is_for() {
     let (other, _) = world.invitation(ana);
     let [of_bo, of_cy] =
         [bo, cy].map(|peer| Serves::Peer(world.relationship_with(ana, peer).unwrap()));
+
     for (serves, channel, request, is_answered) in [
         (of_cy, Channel::Session, &hello, true),
         (of_bo, Channel::Session, &hello, false),
@@ -577,6 +587,7 @@ fn a_peer_that_moved_to_another_market_is_found_by_its_invitation() {
         matches!(wrong, Err(Refusal::MovedSilent { .. })),
         "{wrong:?}"
     );
+
     let (_, text) = world.invitation(ana);
     world.done(
         bo,
@@ -619,6 +630,7 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
             },
         )
         .text;
+
     let is_taken = |world: &mut World| {
         let view = world.accepted(ana, &text);
         view.stage == PairingStage::Comparing
@@ -653,6 +665,7 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
             },
         )
         .text;
+
     let taken = |world: &mut World, most: usize| {
         let is_taken = |_: &usize| {
             let view = world.accepted(ana, &text);
@@ -670,6 +683,7 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
         (0..most).take_while(is_taken).count()
     };
     assert!(taken(&mut world, 260) < 260);
+
     world.done(shop, BoxesADay(u64::MAX));
     taken(&mut world, 60);
     world.run_for(5 * MINUTE);

@@ -21,9 +21,11 @@ fn three_reads_are_reported_as_three_and_none_as_none() {
     world.grant(alice, shop, ["contact/me/city", "contact/me/street"]);
     world.settle();
     assert!(world.used(alice, shop).is_empty(), "nothing was read");
+
     for _ in 0..3 {
         world.text(shop, alice, "contact/me/city");
     }
+
     world.settle();
     for (node, other, direction) in [
         (alice, shop, Direction::Given),
@@ -37,6 +39,7 @@ fn three_reads_are_reported_as_three_and_none_as_none() {
         assert_eq!(found, [("contact/me/city", 3, direction)]);
         assert!(used[0].from < used[0].to, "the first of them and the last");
     }
+
     world.settle();
     assert_eq!(world.used(alice, shop).len(), 1, "reported once");
 }
@@ -59,6 +62,7 @@ fn live_reads_are_counted_by_whoever_answers_them() {
     for _ in 0..3 {
         world.text(shop, alice, "contact/me/city");
     }
+
     let used = world.used(alice, shop);
     assert!(
         used.iter()
@@ -80,6 +84,7 @@ fn uses_while_the_owner_is_away_are_reported_when_it_is_back_also_after_a_restar
     for _ in 0..3 {
         world.text(shop, alice, "contact/me/city");
     }
+
     world.stop(shop);
     world.start(shop);
     world.text(shop, alice, "contact/me/city");
@@ -106,14 +111,17 @@ fn the_vendor_reads_its_copy_until_the_lease_ends_and_again_when_the_owner_is_ba
         "Paris",
         "the lease is renewed while both are there"
     );
+
     world.stop(alice);
     world.run_for(Duration::from_secs(25));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.run_for(Duration::from_secs(60));
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
         Code::LeaseOver
     );
+
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -149,6 +157,7 @@ fn turning_the_clock_back_does_not_lengthen_a_lease_while_the_node_runs() {
     };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
+
     // The link stays up in the vendor's eyes, and the owner says nothing more.
     world.cut(alice, shop);
     world.stop(alice);
@@ -175,6 +184,7 @@ fn a_clock_years_ahead_refuses_reads_keeps_the_keys_and_reads_again_when_it_is_r
     world.set_clock_ahead(shop, 3 * 365 * 86_400_000);
     world.run_for(Duration::from_secs(120));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
+
     world.set_clock_ahead(shop, 0);
     world.run_for(Duration::from_secs(120));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -195,6 +205,7 @@ fn what_ended_goes_with_the_owners_next_word_however_far_a_clock_had_leapt() {
     world.set_clock_ahead(shop, 3 * 365 * 86_400_000);
     world.run_for(Duration::from_secs(120));
     world.set_clock_ahead(shop, 0);
+
     // She was away for two months, and it ended meanwhile.
     world.run_for(Duration::from_secs(60 * 86_400));
     assert_eq!(
@@ -204,6 +215,7 @@ fn what_ended_goes_with_the_owners_next_word_however_far_a_clock_had_leapt() {
         ),
         (1, 1)
     );
+
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(
@@ -253,6 +265,7 @@ fn a_live_read_from_an_owner_who_is_away_says_so() {
     );
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.cut(alice, shop);
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
@@ -266,6 +279,7 @@ fn a_reference_to_a_column_is_read_live_by_pseudonym() {
     let (alice, bank) = world.paired("alice", "bank");
     world.set(alice, "transaction/7/amount", "7");
     world.set(alice, "transaction/8/amount", "8");
+
     // Pseudonyms are learned through a column that is lent in another mode.
     world.grant_on(alice, bank, ["transaction/*/id"], Terms::default());
     world.grant_on(
@@ -279,12 +293,14 @@ fn a_reference_to_a_column_is_read_live_by_pseudonym() {
     );
     world.settle();
     let mut found = Vec::new();
+
     for (id, _) in world.listed(bank, alice, "transaction") {
         found.push((
             world.text(bank, alice, &format!("{id}/id")),
             world.text(bank, alice, &format!("{id}/amount")),
         ));
     }
+
     found.sort();
     assert_eq!(
         found,
@@ -355,6 +371,7 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
     for path in ["contact/me/city", "contact/mum/city", "contact/mum/phone"] {
         world.set(alice, path, path);
     }
+
     world.grant(
         alice,
         shop,
@@ -375,6 +392,7 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
             .collect();
         assert_eq!(read, lent);
     }
+
     world.settle();
     let mut used: Vec<_> = world
         .used(alice, shop)
@@ -397,16 +415,19 @@ fn uses_of_more_fields_than_one_report_holds_are_all_reported() {
     for field in &fields {
         world.give(alice, allod_sim::story::set(field, "lent"));
     }
+
     let lent: Vec<&str> = fields.iter().map(String::as_str).collect();
     for some in lent.chunks(150) {
         world.granted(alice, shop, some, Terms::default());
     }
+
     world.settle();
     world.stop(alice);
     world.settle();
     for field in &fields {
         world.text(shop, alice, field);
     }
+
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     world.text(shop, alice, &fields[0]);
@@ -420,6 +441,7 @@ fn the_owners_newest_signature_says_how_late_it_is_at_least_also_after_a_restart
     let mut world = World::seeded(39);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
+
     // As far behind as the owner's time may be ahead.
     world.set_clock_ahead(shop, -100_000);
     world.run_for(Duration::from_secs(60));
@@ -430,6 +452,7 @@ fn the_owners_newest_signature_says_how_late_it_is_at_least_also_after_a_restart
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.run_for(Duration::from_secs(70));
     world.stop(alice);
     world.crash(shop);
@@ -462,6 +485,7 @@ fn a_listing_names_what_can_be_read_and_no_more() {
         lent,
         "what the shop lends is not Alice's"
     );
+
     let yesterday = world.nodes[shop.0].disk.clone();
     world.stop(alice);
     world.run_for(Duration::from_secs(90));
@@ -470,9 +494,11 @@ fn a_listing_names_what_can_be_read_and_no_more() {
         Vec::new(),
         "the lease is over"
     );
+
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.listed(shop, alice, "contact"), lent);
+
     world.grant(shop, alice, ["contact/me/email"]);
     world.settle();
     world.stop(shop);
@@ -525,6 +551,7 @@ fn of_two_grants_that_lend_a_field_the_newer_version_is_read() {
         world.grant(alice, shop, ["contact/me/city"]);
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon", "{seed}");
+
         let paths = vec![Path::Record("contact/me".parse().unwrap())];
         let whole = command::Get::new(paths, Some("alice".to_owned()));
         let read = world.done(shop, whole);
@@ -544,6 +571,7 @@ fn a_grant_shows_the_use_that_was_made_of_it_and_of_no_other() {
     world.text(shop, alice, "contact/me/city");
     world.text(shop, alice, "contact/me/street");
     world.settle();
+
     for (grant, path) in [(city, "contact/me/city"), (street, "contact/me/street")] {
         let (_, _, used) = world.done(alice, view::GrantDetail { grant });
         assert_eq!(
@@ -582,6 +610,7 @@ fn what_a_peer_lends_is_listed_page_by_page_and_each_record_once() {
     for number in 0..5 {
         world.set(alice, &format!("transaction/{number}/amount"), "1");
     }
+
     world.grant(alice, shop, ["transaction/*/amount"]);
     world.settle();
     let whole: Vec<String> = world
@@ -591,6 +620,7 @@ fn what_a_peer_lends_is_listed_page_by_page_and_each_record_once() {
         .collect();
     let mut seen = Vec::new();
     let mut after = None;
+
     for _ in 0..3 {
         let page = Page { limit: 2, after };
         let list = command::List {
@@ -613,6 +643,7 @@ fn a_record_of_a_peer_is_read_whole_when_one_of_its_fields_is_gone() {
     for path in ["contact/me/city", "contact/me/phone"] {
         world.set(alice, path, "lent");
     }
+
     world.grant(alice, shop, ["contact/me/city", "contact/me/phone"]);
     world.settle();
     world.remove(alice, "contact/me/phone");

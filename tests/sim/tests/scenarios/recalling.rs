@@ -281,6 +281,7 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_market() {
         world.put_back(copy, hers.clone());
         world.revoke(copy, &number);
         assert_eq!(status(&mut world, copy, &number), Delivery::Kept);
+
         world.stop(copy);
         slots.push(
             world

@@ -105,6 +105,7 @@ impl Wine {
             Err(Refusal::RecipientNotNamed { .. }) => return Vec::new(),
             other => other.unwrap(),
         };
+
         let records = read
             .into_iter()
             .flat_map(|person| person.loans)
@@ -163,6 +164,7 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
         hex(&agreement::built_in())
     );
     assert!(wine.passes("DPD").is_empty());
+
     let ask = wine.asks();
     let until = Some(wine.world.wall(wine.ana).after(10 * MINUTE));
     let only = vec![STREET.parse().unwrap()];
@@ -178,6 +180,7 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
     );
     wine.world.settle();
     assert_eq!(wine.passes("DPD"), ["street"]);
+
     wine.world.stop(wine.ana);
     wine.world.run_for(10 * MINUTE);
     assert!(wine.passes("DPD").is_empty());
@@ -207,6 +210,7 @@ fn what_left_is_reported_after_a_crash_though_she_was_away() {
     let grant = wine.lends(&[]);
     wine.world.stop(wine.ana);
     assert_eq!(wine.passes("DPD").len(), 2);
+
     wine.world.crash(wine.shop);
     wine.world.start(wine.shop);
     wine.world.start(wine.ana);
@@ -301,6 +305,7 @@ fn no_rule_lends_to_a_recipient_that_she_never_accepted() {
             ..Rule::default()
         }),
     );
+
     let mut answer_after = |name, site, gets: &[&str]| {
         wine.adds(name, site, gets).unwrap();
         let ask = wine.world.ask(wine.shop, wine.ana, &ALL, &[]);
@@ -344,6 +349,7 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
         },
     );
     let grant = wine.lends(&[]);
+
     for node in [wine.ana, wine.shop] {
         let receipt = wine.world.done(node, Issue(grant.clone()));
         assert!(receipt.signatures.iter().all(Option::is_some));
@@ -369,6 +375,7 @@ fn everybody_is_asked_again_for_a_new_recipient() {
         mode: Mode::Follow,
         terms: None,
     };
+
     let count = Count {
         question,
         tally: Default::default(),
@@ -399,6 +406,7 @@ fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
     wine.world.done(wine.ana, choice(wish, offer));
     wine.world.settle();
     assert!(wine.passes("DPD").is_empty());
+
     let ask = wine.world.asks(wine.ana).remove(0).ask;
     wine.world.answer_ask(wine.ana, &ask, &[]);
     wine.world.settle();
@@ -412,6 +420,7 @@ fn the_list_of_recipients_has_limits() {
         wine.adds(&"x".repeat(65), "a.example", &[NAME]),
         Err("recipient-bad-name")
     );
+
     for name in ["two\nlines", "\u{202e}DPD", " "] {
         assert_eq!(
             wine.adds(name, "a.example", &[NAME]),
@@ -426,6 +435,7 @@ fn the_list_of_recipients_has_limits() {
         wine.adds("A", "a.example", &[NAME; 33]),
         Err("recipient-bad-selection")
     );
+
     (1..8).for_each(|number| {
         wine.adds(&number.to_string(), "a.example", &[NAME])
             .unwrap()

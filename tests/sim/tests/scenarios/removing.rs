@@ -36,6 +36,7 @@ fn a_removed_field_is_dropped_by_its_holder_and_comes_back_under_a_fresh_key() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+
     world.remove(alice, "contact/me/city");
     world.settle();
     assert_eq!(
@@ -43,6 +44,7 @@ fn a_removed_field_is_dropped_by_its_holder_and_comes_back_under_a_fresh_key() {
         Code::NotFound
     );
     assert_eq!(cells(&world, shop), 0);
+
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
@@ -58,6 +60,7 @@ fn a_removal_while_the_holder_is_away_reaches_it_when_it_is_back() {
     world.grant(alice, shop, ["contact/me/city", "transaction/*/amount"]);
     world.settle();
     assert_eq!(cells(&world, shop), 3);
+
     world.stop(shop);
     world.settle();
     world.remove(alice, "contact/me");
@@ -87,6 +90,7 @@ fn with_four_values(seed: u64) -> (World, NodeId, NodeId) {
     ] {
         world.set(alice, path, "kept");
     }
+
     world.settle();
     world.seen = Some(Vec::new());
     (world, alice, shop)
@@ -114,6 +118,7 @@ fn what_was_removed_before_it_arrived_never_leaves() {
             },
         );
         assert!(world.rows(alice, Table::Flights) > 1);
+
         world.remove(alice, "contact/me/city");
         world.remove(alice, "transaction/1");
         world.run_for(Duration::from_secs(120));
@@ -148,9 +153,11 @@ fn what_was_removed_after_it_arrived_and_before_that_was_known_is_dropped() {
         while got(&world, shop) == 0 {
             world.step();
         }
+
         world.cut(alice, shop);
         assert_eq!(got(&world, shop), 4);
         assert!(world.rows(alice, Table::Flights) > 1, "Alice does not know");
+
         world.remove(alice, "contact/me/city");
         world.remove(alice, "transaction/1");
         world.run_for(Duration::from_secs(120));
@@ -209,6 +216,7 @@ fn after_a_removal_old_bytes_and_the_present_vault_open_nothing_of_it() {
     ] {
         world.set(alice, path, text);
     }
+
     let vault = world.nodes[alice.0].vault();
     let found = opened(&world.nodes[alice.0].disk, &vault);
     for text in ["CANARY-FIRST", "CANARY-SECOND", "KEPT-NOTE"] {
@@ -217,11 +225,13 @@ fn after_a_removal_old_bytes_and_the_present_vault_open_nothing_of_it() {
             "the attack opens what is not removed: {text}"
         );
     }
+
     world.remove(alice, "contact/me/city");
     world.settle();
     let vault = world.nodes[alice.0].vault();
     let found = opened(&world.nodes[alice.0].disk, &vault);
     assert!(is_in("KEPT-NOTE", &found));
+
     for text in ["CANARY-FIRST", "CANARY-SECOND"] {
         assert!(!is_in(text, &found), "{text} still opens");
     }
@@ -236,6 +246,7 @@ fn a_value_removed_while_its_bucket_is_being_rotated_is_gone_too() {
     world.set(alice, "contact/me/city", "CANARY-FIRST");
     world.give(alice, allod_sim::story::set("contact/me/note", "KEPT-NOTE"));
     world.remove(alice, "contact/me/city");
+
     // While the rotation runs, the same record gets and loses another value, under the key that is
     // new already.
     world.set(alice, "contact/me/city", "CANARY-SECOND");
@@ -259,6 +270,7 @@ fn a_rotation_survives_a_crash_at_every_boundary() {
         for number in 0..20 {
             world.set(alice, &format!("contact/c{number}/city"), "Paris");
         }
+
         world.set(alice, "contact/me/city", "CANARY");
         world.set(alice, "contact/me/note", "KEPT-NOTE");
         world.remove(alice, "contact/me/city");
@@ -273,6 +285,7 @@ fn a_rotation_survives_a_crash_at_every_boundary() {
             "boundary {boundary}"
         );
         assert_eq!(world.own(alice, "contact/c7/city"), "Paris");
+
         world.verify(alice);
         let vault = world.nodes[alice.0].vault();
         assert!(
@@ -283,6 +296,7 @@ fn a_rotation_survives_a_crash_at_every_boundary() {
             !is_in("CANARY", &opened(&world.nodes[alice.0].disk, &vault)),
             "boundary {boundary}"
         );
+
         if !crashed {
             break;
         }
@@ -320,6 +334,7 @@ fn however_many_versions_a_field_has_all_outlive_the_removal_of_another() {
     for note in &notes {
         world.set(alice, "contact/me/note", note);
     }
+
     // All of the record's rows are sealed anew.
     world.remove(alice, "contact/me/city");
     world.settle();

@@ -94,6 +94,7 @@ fn what_was_taken_back_after_the_backup_stays_taken_back() {
     assert_eq!(world.grant_of(alice, &first).state, GrantState::Revoked);
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Confirmed);
     assert_eq!(world.grant_of(alice, &both).taken_back.len(), 1);
+
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.set(alice, "contact/me/phone", "2");
@@ -119,6 +120,7 @@ fn what_was_lent_after_the_backup_ends_and_its_holder_drops_it() {
     let later = world.grant(alice, shop, ["contact/me/phone"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/phone"), "1");
+
     world.put_back(alice, backup);
     world.settle();
     assert_eq!(world.grant_of(shop, &later).state, GrantState::Revoked);
@@ -141,6 +143,7 @@ fn revoking_works_before_the_peer_was_heard_and_while_suspended() {
         if heard {
             world.start(shop);
         }
+
         world.settle();
         let command = command::Resume {
             peer: "shop".to_owned(),
@@ -148,6 +151,7 @@ fn revoking_works_before_the_peer_was_heard_and_while_suspended() {
         if !heard {
             assert_eq!(refused(&mut world, alice, command), Code::Unreachable);
         }
+
         world.revoke(alice, &grant);
         world.start(shop);
         world.run_for(Duration::from_secs(400));
@@ -175,6 +179,7 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
     for n in 0..30 {
         world.set(alice, &format!("transaction/t{n}/amount"), &format!("a{n}"));
     }
+
     world.set(alice, "contact/me/city", "Paris");
     world.set(alice, "contact/me/phone", "1");
     let taken = world.grant(alice, shop, ["contact/me/phone"]);
@@ -186,6 +191,7 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
     for n in 20..40 {
         world.set(alice, &format!("transaction/t{n}/amount"), &format!("b{n}"));
     }
+
     world.remove(alice, "transaction/t1");
     world.set(alice, "contact/me/street", "Rue 1");
     let once = world.grant_on(
@@ -208,6 +214,7 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
         "it lends nothing, so that there is nothing to say"
     );
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
+
     world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
@@ -220,6 +227,7 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
         world.refused(shop, alice, "contact/me/phone"),
         Code::Revoked
     );
+
     let mut amounts = world.column(shop, alice, "transaction", "amount");
     amounts.sort();
     let mut expected: Vec<String> = (0..40)
@@ -234,9 +242,11 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
         .collect();
     expected.sort();
     assert_eq!(amounts, expected);
+
     for grant in [&column, &once] {
         assert_eq!(world.grant_of(shop, grant).state, GrantState::Active);
     }
+
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
@@ -263,15 +273,18 @@ fn what_is_lent_to_one_that_was_put_back_is_not_read_before_its_owner_was_heard(
     world.revoke(alice, &once);
     world.settle();
     assert_eq!(world.grant_of(alice, &once).purge, Purge::Confirmed);
+
     world.stop(alice);
     world.put_back(shop, backup);
     world.settle();
+
     // What is said to be gone is gone.
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
         Code::LeaseOver
     );
     assert!(world.listed(shop, alice, "contact").is_empty());
+
     world.start(alice);
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
@@ -287,9 +300,11 @@ fn both_sides_can_be_put_back() {
         world.stop(node);
         world.restore(node, backup);
     }
+
     world.start(alice);
     world.start(shop);
     world.run_for(Duration::from_secs(800));
+
     // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner
     // says so.
     assert_eq!(world.peer(shop, alice).state, PeerState::Restored);
@@ -314,6 +329,7 @@ fn a_backup_from_before_many_changes_of_keys_goes_on() {
         world.key_changes(alice) > 0 || world.key_changes(shop) > 0,
         "keys changed"
     );
+
     for round in 0..3 {
         world.put_back(alice, backup.clone());
         world.run_for(Duration::from_secs(800));
@@ -322,6 +338,7 @@ fn a_backup_from_before_many_changes_of_keys_goes_on() {
             PeerState::Paired,
             "round {round}"
         );
+
         world.resume(alice, shop);
         world.set(alice, "contact/me/city", &format!("City {round}"));
         world.run_for(Duration::from_secs(31 * 86_400));
@@ -331,6 +348,7 @@ fn a_backup_from_before_many_changes_of_keys_goes_on() {
         );
         assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
     }
+
     world.verify(alice);
     world.verify(shop);
 }
@@ -356,6 +374,7 @@ fn a_crash_at_each_boundary_on_either_side_only_delays_it() {
                 PeerState::Restored,
                 "crash {crash} of {crashing}"
             );
+
             world.resume(alice, shop);
             world.believe(shop, alice);
             world.run_for(Duration::from_secs(800));
@@ -384,6 +403,7 @@ fn the_home_that_was_lost_is_refused_if_it_comes_back() {
     world.revoke(alice, &grant);
     world.settle();
     world.stop(alice);
+
     // A thief starts the old machine, when it is too late to contest the restore.
     world.run_for(allod_protocol::model::limits::FORMER_KEYS_KEPT);
     let restored = std::mem::replace(&mut world.nodes[alice.0].disk, lost);
@@ -392,6 +412,7 @@ fn the_home_that_was_lost_is_refused_if_it_comes_back() {
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
+
     world.stop(alice);
     world.nodes[alice.0].disk = restored;
     world.start(alice);
@@ -419,6 +440,7 @@ fn asks_go_on_or_end_on_both_sides() {
     world.settle();
     world.put_back(shop, backup);
     world.run_for(Duration::from_secs(800));
+
     let state = |world: &mut World, node, id: &str| {
         world
             .asks(node)
@@ -433,6 +455,7 @@ fn asks_go_on_or_end_on_both_sides() {
         state(&mut world, shop, &declined),
         Some(AskState::Withdrawn)
     );
+
     world.resume(alice, shop);
     world.settle();
     world.answer_ask(alice, &before, &[]);
@@ -449,11 +472,13 @@ fn a_relationship_that_one_side_ended_stays_ended() {
             world.stop(shop);
             world.forget(alice, shop);
         }
+
         let late = backup(&world, alice);
         if !forgotten_first {
             world.forget(alice, shop);
             world.settle();
         }
+
         world.put_back(alice, if forgotten_first { late } else { early });
         world.start(shop);
         world.run_for(Duration::from_secs(800));
@@ -462,6 +487,7 @@ fn a_relationship_that_one_side_ended_stays_ended() {
             Code::Revoked,
             "her revocation waits for no pause"
         );
+
         world.believe(shop, alice);
         for (node, other) in [(alice, shop), (shop, alice)] {
             assert_eq!(
@@ -488,6 +514,7 @@ fn a_vendor_that_is_put_back_is_found_by_who_cannot_be_dialled() {
     for _ in 0..3 {
         world.run_for(Duration::from_secs(31 * 86_400));
     }
+
     world.set(alice, "contact/me/city", "Lyon");
     world.put_back(shop, backup);
     world.run_for(Duration::from_secs(1_500));
@@ -495,6 +522,7 @@ fn a_vendor_that_is_put_back_is_found_by_who_cannot_be_dialled() {
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
+
     for node in [alice, shop] {
         world.verify(node);
     }
@@ -505,12 +533,14 @@ fn a_peer_that_refuses_for_another_reason_is_called_under_its_own_keys_again() {
     let (mut world, alice, shop, _) = lent(4_011);
     world.stop(shop);
     let home = backup(&world, shop);
+
     // Another home at the same address knows nobody.
     let empty = SimDisk::new(home.vault().to_vec());
     world.nodes[shop.0].disk = empty;
     world.start(shop);
     world.run_for(Duration::from_secs(2_000));
     assert!(!world.peer(alice, shop).online);
+
     world.stop(shop);
     world.nodes[shop.0].disk = home;
     world.start(shop);
@@ -532,6 +562,7 @@ fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothi
         let home = backup(&world, back);
         world.room(short, true);
         world.put_back(back, home);
+
         for _ in 0..20 {
             world.run_for(Duration::from_secs(30));
             assert_ne!(
@@ -539,11 +570,13 @@ fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothi
                 Some("peer-misbehaved")
             );
         }
+
         world.room(short, false);
         world.run_for(Duration::from_secs(800));
         if back == alice {
             world.resume(alice, shop);
         }
+
         world.believe(short, back);
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
         assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -586,10 +619,12 @@ fn a_vendor_that_is_put_back_calls_another_that_has_no_reason_to_call_it() {
     world.pair(bank, shop);
     world.settle();
     let home = backup(&world, shop);
+
     // The bank forgets whom it has called.
     world.stop(bank);
     world.put_back(shop, home);
     assert_eq!(world.peer(shop, bank).state, PeerState::Restored);
+
     world.start(bank);
     world.run_for(Duration::from_secs(800));
     assert_eq!(world.peer(shop, bank).state, PeerState::Paired);
@@ -604,6 +639,7 @@ fn one_that_was_put_back_is_told_where_its_peer_went_since() {
     world.run_for(Duration::from_secs(400));
     let since = world.peer(alice, shop).addresses;
     assert_ne!(before, since);
+
     world.put_back(alice, home);
     assert_eq!(world.peer(alice, shop).addresses, before);
     world.ask(shop, alice, &["contact/me/city"], &[]);
@@ -626,6 +662,7 @@ fn a_company_restored_while_its_clock_ran_behind_reads_once_the_clock_is_right()
         None,
         "every head so far lay in its future"
     );
+
     world.set_clock_ahead(shop, 0);
     world.run_for(Duration::from_secs(900));
     assert_eq!(

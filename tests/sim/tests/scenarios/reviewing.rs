@@ -226,11 +226,13 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
             world.put_back(ana, stolen.clone());
             world.run_for(A_WHILE);
         }
+
         let copy = backup(&world, shop);
         world.stop(shop);
         if !is_known_to_the_backup {
             world.put_back(ana, stolen);
         }
+
         world.restore_unreviewed(shop, copy);
         world.start(shop);
         world.done(shop, Approve(GIFTS.to_owned()));
@@ -240,6 +242,7 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
             matches!(refused, Err(Refusal::PeerRestored { .. })),
             "{is_known_to_the_backup}: {refused:?}"
         );
+
         world.believe(shop, ana);
         world.believe(ana, shop);
         invoice(&mut world, shop, ana, 2).unwrap();
@@ -299,6 +302,7 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
                 },
             )
             .remove(0);
+
         (
             is_paused,
             withheld.len(),
@@ -315,9 +319,11 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
     world.stop(alice);
     world.put_back(shop, copy);
     assert_eq!(read(&mut world), (true, 2, 0));
+
     world.start(alice);
     world.run_for(A_WHILE);
     assert_eq!(read(&mut world), (true, 1, 0));
+
     world.run_for(PAST_THE_PAUSE);
     assert_eq!(read(&mut world), (false, 0, 1));
     world.revoke(alice, &city);
@@ -338,6 +344,7 @@ fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
     world.settle();
     world.put_back(shop, backup(&world, shop));
     world.run_for(A_WHILE);
+
     let people = Vec::from_iter(
         world
             .inspect(shop, |tx| Relationship::all(tx).unwrap())

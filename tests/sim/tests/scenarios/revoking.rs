@@ -40,6 +40,7 @@ fn one_of_two_fields_is_taken_back_and_the_other_stays_and_follows() {
     world.settle();
     let revoked = world.revoke_fields(alice, shop, &["contact/me/street"]);
     assert_eq!(revoked.revoked.len(), 1);
+
     world.settle();
     assert_eq!(
         world.refused(shop, alice, "contact/me/street"),
@@ -47,10 +48,12 @@ fn one_of_two_fields_is_taken_back_and_the_other_stays_and_follows() {
     );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
     assert_eq!(rows(&world, shop, Table::Cells), 1);
+
     world.revoke_fields(alice, shop, &["contact/me/city"]);
     world.settle();
     assert_eq!(
@@ -105,14 +108,17 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
         .unwrap();
     assert_eq!(revoked.purge, Purge::Awaited);
     assert_eq!(told[0].state, Delivery::Queued);
+
     world.set(alice, "contact/me/city", "Marseille");
     world.crash(alice);
     world.start(alice);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
+
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
+
     let view = world.grant_of(alice, &grant);
     assert_eq!(view.purge, Purge::Confirmed);
     assert!(view.purged_at.is_some());
@@ -135,6 +141,7 @@ fn a_revocation_reaches_a_vendor_that_is_there_and_the_purge_is_confirmed() {
         .unwrap();
     assert_eq!(told[0].state, Delivery::Delivered);
     assert!(revoked.revoked[0].delivered_through >= 1);
+
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
@@ -158,9 +165,11 @@ fn a_large_column_that_is_revoked_is_purged_in_steps() {
             world.run_for(Duration::from_secs(1));
         }
     }
+
     let grant = world.grant(alice, bank, ["transaction/*/amount"]);
     world.settle();
     assert_eq!(rows(&world, bank, Table::Cells), 2_000);
+
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(rows(&world, bank, Table::Cells), 0);
@@ -178,6 +187,7 @@ fn what_another_grant_still_lends_is_named() {
     let revoked = world.revoke(alice, &one);
     assert_eq!(revoked.still_lent.len(), 1);
     assert_eq!(revoked.still_lent[0].0, other);
+
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.revoke(alice, &other);
@@ -198,6 +208,7 @@ fn what_was_revoked_can_be_lent_again_under_a_new_grant_with_new_keys() {
     world.settle();
     assert_ne!(first, second);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
+
     let again = world
         .outcome(alice, command::RevokeGrant { grant: first })
         .unwrap_err();
@@ -220,6 +231,7 @@ fn revoking_one_vendor_changes_no_row_of_the_others() {
     let before = world.nodes[alice.0].disk.rows().clone();
     world.revoke(alice, &grant);
     let after = world.nodes[alice.0].disk.rows().clone();
+
     let changed = after
         .iter()
         .filter(|(key, value)| before.get(*key) != Some(value))
@@ -228,6 +240,7 @@ fn revoking_one_vendor_changes_no_row_of_the_others() {
             .keys()
             .filter(|key| !after.contains_key(*key))
             .count();
+
     // The grant, its key, its follower, our log to this one peer and one entry of three rows, and
     // the job that drops what was due.
     assert!(changed <= 9, "{changed} rows changed");
@@ -247,6 +260,7 @@ fn forgetting_takes_back_all_that_was_lent_drops_all_that_was_held_and_both_side
     world.settle();
     world.forget(alice, shop);
     world.settle();
+
     for (node, other) in [(alice, shop), (shop, alice)] {
         assert_eq!(world.peer(node, other).state, PeerState::Closed);
         assert_eq!(rows(&world, node, Table::Cells), 0);
@@ -258,11 +272,13 @@ fn forgetting_takes_back_all_that_was_lent_drops_all_that_was_held_and_both_side
         );
     }
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
+
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Terms::default());
     assert_eq!(
         world.outcome(alice, command).unwrap_err().code(),
         Code::Conflict
     );
+
     let written = world.peer(alice, shop).mine_seq;
     world.run_for(Duration::from_secs(31 * 86_400));
     assert_eq!(
@@ -308,6 +324,7 @@ fn a_closed_pair_can_meet_again_as_strangers() {
             },
         );
     }
+
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
@@ -327,6 +344,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         ] {
             world.set(alice, path, "old");
         }
+
         world.stop(shop);
         world.settle();
         let lent = [
@@ -348,6 +366,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         let revoked = world.peer(alice, shop).mine_seq;
         world.start(shop);
         world.run_for(Duration::from_secs(400));
+
         for path in [
             "contact/me/city",
             "transaction/1/amount",
@@ -355,6 +374,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         ] {
             world.set(alice, path, "newer");
         }
+
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/street"), "old");
         // Not even to a shop that would look at it: no entry of Alice's after the first of that
@@ -375,6 +395,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
             .expect("it was taken back")
             .seq;
         assert!(begun <= revoked);
+
         for entry in entries.filter(|entry| entry.seq > begun) {
             let named = taken
                 .iter()
@@ -398,6 +419,7 @@ fn a_column_that_is_half_handed_over_is_so_in_whole_after_a_field_beside_it_was_
             world.run_for(Duration::from_secs(1));
         }
     }
+
     world.settle();
     world.cut(alice, shop);
     world.grant(alice, shop, ["contact/me/city", "transaction/*/amount"]);
@@ -424,6 +446,7 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         world.set_clock_ahead(alice, 86_400_000);
         world.run_for(Duration::from_secs(120));
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Expired);
+
         world.set_clock_ahead(alice, 0);
         world.run_for(Duration::from_secs(400));
         assert_eq!(
@@ -431,17 +454,20 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
             "Paris",
             "its end is yet to come"
         );
+
         if by_peer {
             world.revoke_fields(alice, shop, &["contact/me/city"]);
         } else {
             world.revoke(alice, &grant);
         }
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
+
         world.heal();
         world.run_for(Duration::from_secs(60));
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(rows(&world, shop, Table::Cells), 0);
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+
         let again = world
             .outcome(alice, command::RevokeGrant { grant })
             .unwrap_err();
@@ -461,6 +487,7 @@ fn a_field_is_taken_back_in_the_moment_before_a_leapt_clock_ends_its_grant() {
     for path in ["contact/me/city", "contact/me/street"] {
         world.set(alice, path, "lent");
     }
+
     world.stop(shop);
     world.settle();
     let terms = Terms {
@@ -471,6 +498,7 @@ fn a_field_is_taken_back_in_the_moment_before_a_leapt_clock_ends_its_grant() {
     world.set_clock_ahead(alice, 2 * 86_400_000);
     let revoked = world.revoke_fields(alice, shop, &["contact/me/street"]);
     assert_eq!(revoked.revoked[0].grant, grant);
+
     world.set_clock_ahead(alice, 0);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
@@ -503,12 +531,14 @@ fn the_end_of_a_lease_that_is_told_is_true_also_after_a_crash_in_a_long_session(
     let shown = world.grant_of(alice, &grant).lease_until;
     let told = world.revoke(alice, &grant).lease_until;
     assert_eq!(shown, told);
+
     let left = told.expect("it has a lease").since(world.wall(alice));
     assert_eq!(
         world.text(shop, alice, "contact/me/city"),
         "Paris",
         "it did not hear of it"
     );
+
     world.run_for(left + Duration::from_secs(1));
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
@@ -523,6 +553,7 @@ fn no_end_is_told_of_what_was_lent_once_but_its_own() {
     for path in ["contact/me/city", "contact/me/street", "contact/me/email"] {
         world.set(alice, path, "lent");
     }
+
     let once = |until| Terms {
         mode: Mode::Once,
         until,
@@ -576,6 +607,7 @@ fn what_is_lent_once_to_a_peer_that_is_away_is_handed_over_when_it_comes() {
     for path in paths {
         world.set(alice, path, "lent");
     }
+
     world.settle();
     world.stop(shop);
     world.settle();
@@ -589,6 +621,7 @@ fn what_is_lent_once_to_a_peer_that_is_away_is_handed_over_when_it_comes() {
         0,
         "it lay ready"
     );
+
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     let version = world.read(shop, alice, paths[1]).unwrap().version;
@@ -627,6 +660,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     world.settle();
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.grant_of(alice, &dropped).purge, Purge::Confirmed);
+
     let over = world
         .outcome(
             alice,
@@ -639,6 +673,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
         matches!(&over, Refusal::GrantIsOver { state, .. } if state == "expired"),
         "{over:?}"
     );
+
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms());
     world.settle();
     world.stop(shop);
@@ -652,6 +687,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
             .collect::<Vec<_>>(),
         [grant.as_str()]
     );
+
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
@@ -695,10 +731,12 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
             .erase(),
         };
         world.give_any(shop, command);
+
         // The entry is durable, and nobody has noticed yet that the link is dead.
         world.run_for(Duration::from_millis(200));
         assert!(world.known_peers(shop)[0].queued > 0, "{way}");
         world.crash(shop);
+
         // The bank forgets whom it was about to call.
         world.stop(bank);
         world.heal();
@@ -739,6 +777,7 @@ fn a_second_crash_at_any_boundary_of_the_telling_delays_it_and_no_more() {
             Purge::Confirmed,
             "boundary {boundary}"
         );
+
         if !crashed {
             break;
         }
@@ -769,9 +808,11 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
             );
             2
         };
+
         while written(&world) < before + said {
             assert!(world.step());
         }
+
         world.crash(shop);
         // The bank forgets whom it was about to call.
         world.stop(bank);
@@ -806,6 +847,7 @@ fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
     while written(&world) == before {
         assert!(world.step());
     }
+
     world.crash(shop);
     assert_eq!(
         (
@@ -814,6 +856,7 @@ fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
         ),
         (2, 1)
     );
+
     world.start(shop);
     world.run_for(Duration::from_secs(20));
     assert_eq!(
@@ -833,6 +876,7 @@ fn a_purge_is_confirmed_once_all_that_was_taken_back_was_dropped() {
     for path in paths {
         world.set(alice, path, "lent");
     }
+
     let named = world.grant(alice, shop, paths);
     world.settle();
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
@@ -861,6 +905,7 @@ fn a_column_that_still_lends_the_field_is_named_and_what_the_peer_lends_is_not()
         world.set(node, "contact/me/city", "Paris");
         world.set(node, "contact/me/street", "3 rue des Lilas");
     }
+
     let field = world.grant(alice, shop, ["contact/me/city"]);
     let column = world.grant(alice, shop, ["contact/*/city"]);
     world.grant(alice, shop, ["contact/*/street"]);
@@ -874,6 +919,7 @@ fn a_column_that_still_lends_the_field_is_named_and_what_the_peer_lends_is_not()
         revoked.still_lent.iter().map(still).collect::<Vec<_>>(),
         [(column.clone(), "contact/*/city".to_owned())]
     );
+
     let field = world.grant(alice, shop, ["contact/me/city"]);
     let revoked = world.revoke(alice, &column);
     assert_eq!(
@@ -900,6 +946,7 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
         )
         .unwrap_err();
     assert!(matches!(theirs, Refusal::NoSuchGrant { .. }), "{theirs:?}");
+
     let selectors = ["contact/me/city", "contact/me/street"]
         .map(|selector| selector.parse().unwrap())
         .to_vec();
@@ -913,12 +960,14 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
         )
         .unwrap_err();
     assert!(matches!(missed, Refusal::NothingLent { .. }), "{missed:?}");
+
     world.settle();
     assert_eq!(
         world.text(shop, alice, "contact/me/city"),
         "Paris",
         "nothing of it was done"
     );
+
     let revoked = world.revoke_fields(alice, shop, &[]);
     assert_eq!(
         revoked
@@ -928,6 +977,7 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
             .collect::<Vec<_>>(),
         [grant.as_str()]
     );
+
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     assert_eq!(
@@ -944,6 +994,7 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
     for path in ["contact/me/city", "contact/me/street"] {
         world.set(alice, path, "lent");
     }
+
     let access = |world: &mut World, path: &str| {
         world
             .done(
@@ -965,6 +1016,7 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
         access(&mut world, "contact/me/city"),
         [has(&both), has(&column)]
     );
+
     world.settle();
     world.stop(shop);
     world.settle();
@@ -974,6 +1026,7 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
         [had(&both)],
         "the shop has it still"
     );
+
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(
@@ -985,6 +1038,7 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
         access(&mut world, "contact/me/city"),
         [has(&both), has(&column)]
     );
+
     world.revoke(alice, &both);
     world.settle();
     assert_eq!(
@@ -992,12 +1046,14 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
         [has(&column)],
         "what it has is said, not what it had before"
     );
+
     let terms = Terms {
         until: Some(Duration::from_secs(60)),
         ..Terms::default()
     };
     let brief = world.grant_on(alice, shop, ["contact/me/street"], terms);
     assert_eq!(access(&mut world, "contact/me/street"), [has(&brief)]);
+
     world.run_for(Duration::from_secs(70));
     assert_eq!(
         access(&mut world, "contact/me/street"),
@@ -1015,6 +1071,7 @@ fn taking_back_names_what_is_taken_back_and_a_refusal_the_last_time() {
     for path in ["contact/me/city", "contact/me/street", "contact/me/phone"] {
         world.set(alice, path, "lent");
     }
+
     let mut last = None;
     for _ in 0..5 {
         world.grant(
@@ -1041,6 +1098,7 @@ fn taking_back_names_what_is_taken_back_and_a_refusal_the_last_time() {
         }
         world.run_for(Duration::from_secs(3_600));
     }
+
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
     assert!(
         matches!(refused, Refusal::TakenBack { at, .. } if Some(at) == last),
@@ -1056,6 +1114,7 @@ fn however_much_is_taken_back_at_once_all_of_it_is_told() {
     for _ in 0..40 {
         world.grant(alice, shop, ["contact/me/city"]);
     }
+
     world.settle();
     assert_eq!(rows(&world, shop, Table::Cells), 40);
     assert_eq!(world.revoke_fields(alice, shop, &[]).revoked.len(), 40);
@@ -1071,6 +1130,7 @@ fn what_was_on_its_way_beside_a_field_that_is_taken_back_arrives_in_the_same_ses
     for path in paths {
         world.set(alice, path, "old");
     }
+
     world.settle();
     // The shop has heard of neither when both are done.
     let command = world.grant_command(alice, shop, &paths, &Terms::default());
@@ -1088,10 +1148,12 @@ fn a_key_that_was_withdrawn_on_its_way_serves_nothing_that_comes_later() {
     for path in paths {
         world.set(alice, path, "old");
     }
+
     world.grant(alice, shop, paths);
     world.settle();
     world.remove(alice, paths[0]);
     world.settle();
+
     // The next city comes with a key of its own. The shop has heard of neither when the street is
     // taken back.
     world.give(alice, set(paths[0], "new"));
@@ -1112,6 +1174,7 @@ fn a_revocation_is_called_delivered_when_it_is_and_not_with_what_was_said_before
     while world.wiretap.as_ref().is_some_and(Vec::is_empty) {
         assert!(world.step());
     }
+
     // Lyon is on the line.
     let waits = world.give(alice, command::RevokeGrant { grant });
     let (_, told) = loop {
@@ -1137,6 +1200,7 @@ fn what_ended_in_its_time_is_called_purged_once_all_of_it_was_dropped() {
     for path in paths {
         world.set(alice, path, "lent");
     }
+
     let terms = Terms {
         until: Some(Duration::from_secs(60)),
         ..Terms::default()
@@ -1147,6 +1211,7 @@ fn what_ended_in_its_time_is_called_purged_once_all_of_it_was_dropped() {
     world.stop(shop);
     world.run_for(Duration::from_secs(61));
     let mut evil = Evil::takes_over(&mut world, shop, alice);
+
     for (selectors, purge) in [(vec![0], Purge::Awaited), (vec![1], Purge::Confirmed)] {
         let said = evil.tells(
             &mut world,
@@ -1171,6 +1236,7 @@ fn however_many_grants_end_at_once_the_keys_of_all_are_destroyed() {
         world.grant_on(alice, shop, ["contact/me/city"], terms);
     }
     assert_eq!(rows(&world, alice, Table::FieldKeys), 70);
+
     world.set_clock_ahead(alice, 86_400_000);
     world.run_for(Duration::from_secs(120));
     assert_eq!(rows(&world, alice, Table::FieldKeys), 0);
@@ -1186,6 +1252,7 @@ fn a_purge_gives_a_new_key_also_to_what_is_kept_of_the_owners_log() {
     let with = world
         .relationship_with(shop, alice)
         .expect("they are paired");
+
     // Old bytes hold earlier chain values, which open what was sent under them.
     let generation = |world: &World| {
         world.nodes[shop.0]

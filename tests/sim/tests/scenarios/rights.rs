@@ -134,6 +134,7 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
         world.outcome(shop, unexplained).unwrap_err(),
         Refusal::NeedsGround {}
     );
+
     reply(&mut world, shop, id, Step::Extended).unwrap();
     expect(
         &mut world,
@@ -150,6 +151,7 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
         reply(&mut world, alice, id, Step::Done),
         Err(Refusal::OtherSidesStep { .. })
     ));
+
     reply(&mut world, shop, id, Step::Partly).unwrap();
     expect(&mut world, &[alice, shop], id, State::Partly, "2027-03-01");
     assert_eq!(
@@ -180,6 +182,7 @@ fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
     both_are_off(&mut world, [shop, alice], 21);
     both_are_off(&mut world, [shop, alice], 1);
     expect(&mut world, &[alice, shop], id, State::Overdue, "2026-12-24");
+
     let alarms: Vec<NodeId> = world
         .happened
         .iter()
@@ -216,6 +219,7 @@ fn a_restored_side_learns_the_steps_that_it_lost() {
             State::Extended,
             "2027-02-24",
         );
+
         expect(
             &mut world,
             &[alice, shop],
@@ -237,9 +241,11 @@ fn after_forget_the_two_stay_in_contact_until_the_answer_or_the_end_of_patience(
         world.forget(alice, shop);
         world.run_for(A_WHILE);
         assert!(!world.peer(alice, shop).online);
+
         let id = ask(&mut world, alice);
         both_are_off(&mut world, [shop, alice], 40);
         assert!(world.peer(alice, shop).online, "the shop cannot dial her");
+
         if answers {
             reply(&mut world, shop, id, Step::Done).unwrap();
             world.run_for(A_WHILE);
@@ -268,6 +274,7 @@ fn a_freeze_stops_neither_request_nor_answer() {
         evil.says(&mut world, &message);
         both_are_off(&mut world, [shop, alice], 0);
         assert_eq!(world.peer(victim, liar).state, PeerState::Frozen);
+
         let id = ask(&mut world, alice);
         reply(&mut world, shop, id, Step::Refused).unwrap();
         assert_eq!(show(&mut world, alice, id).state, State::Refused);
@@ -291,6 +298,7 @@ fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
     ] {
         evil.tells(&mut world, &lie, None);
     }
+
     expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
     expect(
         &mut world,
@@ -342,6 +350,7 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
         None,
     );
     expect(&mut world, &[shop], first, State::Waiting, "2026-12-24");
+
     for number in (0..).take(OPEN_MAX) {
         evil.tells(
             &mut world,
@@ -349,6 +358,7 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
             None,
         );
     }
+
     expect(
         &mut world,
         &[shop],
@@ -379,12 +389,14 @@ fn only_a_company_is_asked_and_not_without_end() {
         world.outcome(shop, erase("alice")),
         Err(Refusal::NotACompany { .. })
     ));
+
     let id = RequestId::from_bytes([1; 16]);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
     assert!(matches!(
         world.outcome(alice, Show(id.long())),
         Err(Refusal::NoSuchCase { .. })
     ));
+
     for _ in 0..OPEN_MAX {
         world.outcome(alice, erase("shop")).unwrap();
     }

@@ -41,6 +41,7 @@ impl Night {
         for path in [CITY, PHONE, IBAN] {
             world.set(alice, path, "Lyon");
         }
+
         world.grant_on(
             alice,
             shop,
@@ -50,6 +51,7 @@ impl Night {
                 ..Terms::default()
             },
         );
+
         world
             .outcome(
                 alice,
@@ -74,6 +76,7 @@ impl Night {
             .grant_command(who, self.alice, selectors, &terms)
             .lending;
         lending.purpose = Purpose::parse(purpose).unwrap();
+
         self.world.done(
             who,
             command::Ask {
@@ -84,6 +87,7 @@ impl Night {
             },
         );
         self.world.run_for(Duration::from_secs(10));
+
         let [ours, theirs] = [self.alice, who].map(|node| {
             self.world
                 .asks(node)
@@ -145,6 +149,7 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
             },
         )
         .unwrap();
+
     night.world.grant_on(
         night.alice,
         night.shop,
@@ -225,6 +230,7 @@ fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
         night.asks_on(shop, &[CITY], "delivery", Mode::Once),
         AskState::Open
     );
+
     for (optional, state) in [(PHONE, AskState::Open), (IBAN, AskState::Partly)] {
         let id = night.world.ask(shop, alice, &[CITY], &[optional]);
         night.world.settle();
@@ -290,6 +296,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
         night.world.outcome(night.alice, prove("alice.example")),
         Err(Refusal::OnlyCompaniesProve {})
     );
+
     for name in [
         "localhost",
         "203.0.113.7",
@@ -302,6 +309,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
             "{name}"
         );
     }
+
     night.proves(prove("shop.example"));
     for (found, state, lends) in [
         (Found::NotNamed, State::Denied, false),
@@ -313,6 +321,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     ] {
         assert_eq!((night.finds(found), night.lends_again()), (state, lends));
     }
+
     let wait = |night: &mut Night| {
         night
             .world
@@ -322,11 +331,13 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
             .wait
     };
     assert!((143 * HOUR..168 * HOUR).contains(&wait(&mut night)));
+
     night.proves(Ours::Remove);
     assert!(
         !night.lends_again(),
         "hiding the proof does not help a thief"
     );
+
     night.proves(prove("shop.example"));
     for _ in 0..8 {
         assert_eq!(
@@ -335,6 +346,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
             "a new key inherits nothing"
         );
     }
+
     night.proves(prove("victim.example"));
     assert!(
         !wait(&mut night).is_zero(),
@@ -374,16 +386,19 @@ fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     night.world.outcome(alice, refuse("contact/*")).unwrap();
     assert_eq!(night.asks(shop, &["contact/zoe/name"]), AskState::Declined);
     assert!(night.lends_again());
+
     night.world.outcome(alice, refuse("phone")).unwrap();
     assert_eq!(
         night.asks(shop, &["contact/me/phone_2"]),
         AskState::Declined
     );
+
     night.world.outcome(alice, refuse(CITY)).unwrap();
     assert_eq!(
         [shop, agent].map(|who| night.asks(who, &[CITY])),
         [AskState::Declined, AskState::Open]
     );
+
     let named = night.world.outcome(
         alice,
         Add(Rule {
@@ -406,10 +421,12 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
         let ask = world.ask(shop, alice, &[selector], &[]);
         world.done(shop, command::WithdrawAsk { ask });
     }
+
     let ask = world.ask(shop, alice, &[CITY, PHONE, IBAN], &[]);
     world.start(alice);
     world.run_for(HOUR / 4);
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
+
     let flags = world.outcome(alice, FlagsOf(ask)).unwrap();
     assert_eq!(
         [flags.beyond_purpose, flags.beyond_before],

@@ -30,6 +30,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
             .take(8)
             .collect(),
     );
+
     let code = world.done(
         shards[0],
         command::AddCode {
@@ -44,6 +45,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
         world.nodes[shard.0].disk = world.nodes[shards[0].0].disk.clone();
         world.start(shard);
     }
+
     world.settle();
     (world, shards, code.text)
 }
@@ -82,6 +84,7 @@ fn strays(world: &mut World, alice: NodeId, own: NodeId, span_s: u64) -> usize {
             seen.last_problem
         );
     }
+
     world
         .wiretap
         .take()
@@ -147,6 +150,7 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     world.nodes[busy.0].took_over = front.clone();
     world.nodes[serving.0].took_over = front;
     let alice = world.person_behind_nat("alice");
+
     let scan = world.give(
         alice,
         command::Accept {
@@ -154,10 +158,12 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
             petname: None,
         },
     );
+
     // The first shard does not have this code yet.
     while world.network.links.is_empty() {
         world.step();
     }
+
     world.nodes[busy.0].took_over.clear();
     world.awaited(scan);
     assert_eq!(
@@ -199,6 +205,7 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
             Found::Named,
             Listed::default()
         ));
+
         let old = world.nodes[own.0].addresses();
         world.move_away(own);
         world.revoke(alice, &grant);
@@ -240,6 +247,7 @@ fn of_two_announced_addresses_she_finds_the_one_that_serves_within_seconds() {
         if !is_taken_by_another_shard {
             world.stop(other);
         }
+
         world.start(alice);
         world.run_for(seconds(10));
         assert!(
@@ -272,6 +280,7 @@ fn other_shards_that_do_not_know_her_cause_no_notice_while_her_own_is_down() {
         Found::Named,
         Listed::default()
     ));
+
     world.stop(shards[2]);
     world.run_for(seconds(120));
     // The file lacks her shard, so she looks for it among the others.

@@ -72,9 +72,11 @@ fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() 
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-rival"]);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-have-a-rival"]);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
+
     world.stop(alice);
     world.run_for(A_WHILE);
     assert_eq!(
@@ -91,6 +93,7 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
             world.put_back(shop, backup(&world, shop));
             world.run_for(A_WHILE);
         }
+
         let present = world.inspect(shop, |tx| {
             log::own(tx, &Relationship::named(tx, "alice").unwrap())
                 .unwrap()
@@ -140,11 +143,13 @@ fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
         world.outcome(alice, more),
         Err(Refusal::PeerPaused { .. })
     ));
+
     world.crash(alice);
     world.start(alice);
     world.run_for(RESTORE_PAUSE - 2 * A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Suspended);
     assert!(world.read(shop, alice, CITY).is_err() && world.read(shop, alice, PHONE).is_err());
+
     world.run_for(2 * A_WHILE);
     assert_eq!(
         [CITY, PHONE].map(|path| world.text(shop, alice, path)),
@@ -225,6 +230,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-are-replaced"]);
     assert_eq!(world.peek(thief, alice, CITY), None);
+
     world.stop(shop);
     // Only the thief hears of a revocation now, so his signature confirms nothing.
     assert_eq!(
@@ -240,6 +246,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
             .state,
         Delivery::Queued
     );
+
     world.run_for(A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
     world.start(shop);
@@ -284,6 +291,7 @@ fn a_thief_does_not_use_up_the_restores_of_a_newer_backup() {
         world.run_for(A_WHILE);
     }
     assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-need-a-yes"]);
+
     world.stop(thief);
     world.put_back(alice, newer);
     world.run_for(A_WHILE);
@@ -311,15 +319,18 @@ fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
             .is_some_and(|at| at <= made && made.since(at) < A_WHILE)
     );
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-need-a-yes"]);
+
     // The approval covers only the offer that came first.
     let thief = thief_with(&mut world, old);
     world.stop(shop);
     accept_backup(&mut world, alice, "shop");
     assert_eq!(doubts(&mut world, thief, alice), ["doubt-we-need-a-yes"]);
+
     world.stop(thief);
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     world.put_back(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
@@ -358,6 +369,7 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
     let answers =
         requests.filter_map(|frame| world.requests(shop, link, frame.channel, frame.bytes));
     assert!(answers.count() > 0, "the hello is answered");
+
     world.resume(shop, alice);
     much_later(&mut world, FORMER_KEYS_KEPT, shop);
     world.nodes[alice.0].disk = lost;

@@ -122,12 +122,14 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
     let (mut world, alice, shop) = paired(2_201);
     prefer(&mut world, alice, STRICT, "all");
     assert_eq!(lend(&mut world, alice, shop), Err("terms-not-signed"));
+
     let id = propose(&mut world, alice, STRICT);
     assert_eq!(lend(&mut world, alice, shop), Err("terms-awaited"));
     assert!(matches!(
         reply(&mut world, alice, &id, Response::Accept),
         Err(Refusal::OtherSidesStep { .. })
     ));
+
     reply(&mut world, shop, &id, counter()).unwrap();
     assert_eq!(lend(&mut world, alice, shop), Err("terms-differ"));
     reply(&mut world, alice, &id, Response::Decline).unwrap();
@@ -135,6 +137,7 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
         reply(&mut world, shop, &id, counter()),
         Err(Refusal::OneCounterOffer { .. })
     ));
+
     reply(&mut world, shop, &id, Response::Accept).unwrap();
     let [hers, its] = [alice, shop].map(|node| show(&mut world, node, &id));
     assert_eq!(
@@ -162,6 +165,7 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
             .0),
         [LAX]
     );
+
     reply(&mut world, shop, &strict, Response::Decline).unwrap();
     prefer(&mut world, alice, LAX, "all");
     prefer(&mut world, alice, STRICT, "promotion");
@@ -169,11 +173,13 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
         lend(&mut world, alice, shop),
         Ok(hex(&show(&mut world, shop, &lax).agreement.unwrap()))
     );
+
     prefer(&mut world, alice, STRICT, "everyday");
     assert_eq!(lend(&mut world, alice, shop), Err("terms-refused"));
     let posing = world.node("posing", NodeKind::Agent, Reach::Anyone);
     world.pair(alice, posing);
     assert_eq!(lend(&mut world, alice, posing), Err("terms-cannot-sign"));
+
     world
         .outcome(
             alice,
@@ -206,6 +212,7 @@ fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
         },
     );
     let ask = world.asks(alice).remove(0).ask;
+
     let answer = || command::AnswerAsk {
         ask: ask.clone(),
         only: Vec::new(),
@@ -214,12 +221,14 @@ fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
         terms: None,
     };
     assert_eq!(lent(&mut world, alice, answer()), Err("terms-differ"));
+
     let hers = reply(&mut world, alice, &ask, Response::Decline).unwrap();
     assert!(matches!(
         reply(&mut world, shop, &hers, counter()),
         Err(Refusal::OneCounterOffer { .. })
     ));
     assert_eq!(lent(&mut world, alice, answer()), Err("terms-awaited"));
+
     let its = reply(&mut world, alice, &ask, Response::Accept).unwrap();
     assert_eq!(
         lent(&mut world, alice, answer()),
@@ -256,6 +265,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         signature: vec![0; 64],
     });
     let mut evil = Evil::takes_over(&mut world, shop, alice);
+
     for (lie, body) in [
         ("a second counter-offer", then(Verb::Counter, &|_| {})),
         (
@@ -288,6 +298,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
             "{lie}"
         );
     }
+
     for verb in [Verb::Accept, Verb::Decline] {
         evil.tells(&mut world, &Body::Terms(then(verb, &|_| {})), None);
         assert_eq!(
@@ -296,6 +307,7 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
             "a yes is final"
         );
     }
+
     let grant = world.grant(alice, shop, [CITY]);
     let loan = world.outcome(alice, Issue(grant.clone())).unwrap().loan;
     evil.tells(
@@ -342,6 +354,7 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     let grant = world.grant(alice, shop, [CITY]);
     let before = world.outcome(alice, Issue(grant.clone())).unwrap();
     assert!(!before.signatures.contains(&None));
+
     world.put_back(shop, its);
     world.run_for(A_WHILE);
     world.believe(alice, shop);
@@ -349,6 +362,7 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
         world.outcome(shop, Issue(grant)).unwrap().signatures,
         before.signatures
     );
+
     world.put_back(alice, hers);
     world.run_for(A_WHILE);
     world.believe(alice, shop);
@@ -379,6 +393,7 @@ fn an_agreement_is_kept_until_five_years_after_the_end() {
         [1, 1],
         "only the unanswered proposal goes"
     );
+
     kept_after(&mut world, month * 2);
     world.forget(alice, shop);
     world.run_for(A_WHILE);

@@ -113,6 +113,7 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     write(&mut world, shop, "alice", "Ready.").unwrap();
     world.run_for(A_WHILE);
     assert_eq!(states(&mut world, shop, "alice"), [Kept]);
+
     world.stop(shop);
     world.start(alice);
     world.run_for(A_WHILE);
@@ -120,6 +121,7 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
         thread(&mut world, alice, "shop"),
         [("Ready.".to_owned(), Received)]
     );
+
     write(&mut world, alice, "shop", "Tomorrow?").unwrap();
     world.start(shop);
     world.run_for(A_WHILE);
@@ -127,6 +129,7 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     world.run_for(A_WHILE);
     assert_eq!(states(&mut world, shop, "alice"), [Delivered, Received]);
     assert_eq!(listed(&mut world, shop, true), ["bob", "alice"]);
+
     world.done(shop, NeedsNoAnswer("bob".to_owned()));
     assert_eq!(listed(&mut world, shop, false), ["alice", "bob"]);
     write(&mut world, shop, "alice", "Yes.").unwrap();
@@ -150,10 +153,12 @@ fn muting_turns_messages_away_and_never_a_breach_notice_a_request_or_its_answer(
     for (node, peer) in [(alice, "shop"), (shop, "alice")] {
         mute(&mut world, node, peer, true);
     }
+
     for (node, peer) in [(alice, "shop"), (shop, "alice")] {
         write(&mut world, node, peer, "Hello?").unwrap();
         assert_eq!(states(&mut world, node, peer), [NotDelivered]);
     }
+
     let selectors = vec![CITY.parse().unwrap()];
     world.done(
         shop,
@@ -172,6 +177,7 @@ fn muting_turns_messages_away_and_never_a_breach_notice_a_request_or_its_answer(
         ),
         (1, 1)
     );
+
     mute(&mut world, alice, "shop", false);
     write(&mut world, shop, "alice", "Again.").unwrap();
     assert_eq!(states(&mut world, shop, "alice"), [NotDelivered, Delivered]);
@@ -206,6 +212,7 @@ fn access_and_export_bring_the_askers_messages_and_an_erasure_removes_only_hers(
                 },
             );
             assert_eq!(listing.items.len(), 1);
+
             let messages = listing
                 .items
                 .iter()
@@ -248,6 +255,7 @@ fn a_sender_stops_at_its_limits_and_a_revocation_passes_behind_them() {
             .count()
     };
     assert_eq!(written(&mut world), MESSAGES_WAITING_MAX);
+
     world.revoke(alice, &grant);
     world.start(shop);
     world.run_for(A_WHILE);

@@ -42,6 +42,7 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
         world.nodes[alice.0].platform = platform;
         world.start(alice);
     }
+
     let code = world
         .done(
             shop,
@@ -59,6 +60,7 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
     let grant = world.grant(alice, shop, [CITY]);
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
+
     Late {
         world,
         alice,
@@ -77,6 +79,7 @@ fn connects(world: &mut World, alice: NodeId, code: &str) {
         "{:?}",
         scanned.ended
     );
+
     world.done(
         alice,
         command::Confirm {
@@ -240,6 +243,7 @@ fn a_shop_that_is_off_or_silent_or_restored_with_her_in_its_backup_causes_no_not
         };
         world.stop(shop);
         watch(&mut world, "off");
+
         // A locked or overloaded node takes connections, and answers no request.
         world.nodes[shop.0].is_mute = true;
         world.start(shop);

@@ -31,6 +31,7 @@ fn a_version_shows_no_change_of_other_fields_and_none_from_before_the_grant() {
         for number in 0..6 {
             world.set(alice, "contact/me/phone", &format!("06 0{number}"));
         }
+
         world.set(alice, EMAIL, "new@example.org");
         assert_eq!(
             [first, world.read(shop, alice, EMAIL).unwrap().version],
@@ -62,6 +63,7 @@ fn a_holder_learns_the_day_of_a_change_and_no_time_before_its_grant() {
             world.read(shop, alice, EMAIL).unwrap().at.as_millis(),
             lent_ms
         );
+
         world.run_for(Duration::from_millis(DAY_MS));
         world.set(alice, EMAIL, "new@example.org");
         let midnight = world.wall(alice).as_millis() / DAY_MS * DAY_MS;

@@ -186,6 +186,7 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
     let mut world = World::seeded(3_071);
     let shop = world.vendor("shop");
     let mut customers = Vec::new();
+
     // They join as they are, and then the shop's rows say that they are older. Those who were
     // dismissed call again.
     for count in [SESSIONS_KEPT, SURPLUS] {
@@ -205,6 +206,7 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
         }
         world.run_for(20 * MINUTE);
     }
+
     let since = world.happened.len();
     world.run_for(HOUR);
     let calls = calls(&world, shop, since);
@@ -212,6 +214,7 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
         (SURPLUS * 10..=SURPLUS * 30).contains(&calls),
         "{calls} calls, where each makes one in 150 to 300 s"
     );
+
     let mut away = Vec::new();
     for customer in customers {
         let seen = world.peer(customer, shop);
@@ -223,6 +226,7 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
             away.push(customer);
         }
     }
+
     world.set(away[0], CITY, "Paris");
     world.grant(away[0], shop, [CITY]);
     world.run_for(Duration::from_secs(5));
@@ -255,11 +259,13 @@ fn a_dismissal_holds_back_no_revocation_and_lasts_no_longer_than_the_customer_al
         if revokes {
             world.revoke(ana, &grant);
         }
+
         let for_ever = evil.sealed_bytes(&Dismissal { seconds: u32::MAX }.to_bytes());
         assert!(evil.sends(&mut world, for_ever).is_some());
         world.break_link(evil.link());
         world.run_for(Duration::from_secs(5));
         assert_eq!(world.peer(ana, shop).next_visit.is_none(), revokes);
+
         world.start(shop);
         world.run_for(back_within);
         assert!(world.peer(ana, shop).online, "{lease:?}");
@@ -317,6 +323,7 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
         if hour < 4 {
             world.set_clock_ahead(shop, ahead_days * 86_400_000);
         }
+
         world.run_for(HOUR - MINUTE);
         let done = rotations(&world).iter().sum::<u32>() as usize;
         assert!(

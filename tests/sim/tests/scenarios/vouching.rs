@@ -200,10 +200,12 @@ fn one_key_serves_all_customers_of_a_restore() {
         world.grant(*customer, shop, [CITY]);
         proves(&mut world, shop, SITE, *customer);
     }
+
     world.put_back(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     let files = [(SITE, keys_of(&world, shop))];
     assert_eq!(files[0].1.len(), 1);
+
     for customer in customers {
         looks_for(&mut world, customer, TEN_MINUTES, &files);
         assert_eq!(world.text(shop, customer, CITY), "Paris");
@@ -226,6 +228,7 @@ fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
             world.nodes[thief.0].disk = backup(&world, shop);
             begin_same_log_again(&mut world, thief);
         }
+
         world.start(thief);
         let files = [(SITE, keys_of(&world, shop))];
         gains_nothing(&mut world, (alice, shop), thief, &files);
@@ -249,6 +252,7 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         } else {
             world.nodes[thief.0].disk = stolen;
         }
+
         world.start(alice);
         world.start(thief);
         if restores {
@@ -339,6 +343,7 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
         let (mut world, alice, shop) = proven(5_407);
         let stolen = backup(&world, shop);
         world.stop(shop);
+
         // This thief has the web site too.
         let thief = thief_with(&mut world, stolen);
         let files = [(SITE, keys_of(&world, thief))];
@@ -346,6 +351,7 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
         if is_back_first {
             world.start(shop);
         }
+
         looks_for(&mut world, alice, TEN_MINUTES, &files);
         assert_eq!(world.peek(thief, alice, CITY).is_none(), is_back_first);
         if !is_back_first {
@@ -353,6 +359,7 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
             world.run_for(6 * A_WHILE);
         }
         assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
+
         let frozen = world.peer(alice, shop);
         assert_eq!(
             (frozen.state, frozen.restore_check),

@@ -250,6 +250,7 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
         world.done(ana, wishes::Close(wish.long())).state,
         WishState::Closed
     );
+
     world.start(volt);
     world.done(ana, command::Sync { peer: None });
     assert!(open_at(&mut world, volt).is_empty());
@@ -356,12 +357,14 @@ fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
             world.outcome(ana, choice(wish, seen)),
             Err(Refusal::ChoiceWaits { .. })
         ));
+
         match why {
             Failure::Cancelled => drop(world.done(ana, wishes::Close(wish.long()))),
             Failure::SellerGone => world.forget(ana, volt),
             Failure::CannotLend => world.remove(ana, NAME),
             _ => world.run_for(Duration::from_secs(601)),
         }
+
         world.start(volt);
         world.run_for(Duration::from_secs(400));
         assert_eq!(deal(&mut world, ana, wish), DealState::Failed(why));
@@ -379,6 +382,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.done(ana, sending(wish, "volt"));
         quoted(&mut world, volt, "Quote");
         let seen = found(&mut world, ana, wish).remove(0).id;
+
         // This loan keeps her restored home waiting for her yes.
         world.set(ana, "contact/me/nickname", "An");
         world.grant(ana, volt, ["contact/me/nickname"]);
@@ -393,9 +397,11 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
             DealState::AwaitsSeller,
             "a restored home lends nothing yet"
         );
+
         if is_changed {
             save(&mut world, "no-ads");
         }
+
         world.run_for(Duration::from_secs(3_600));
         world.resume(ana, volt);
         world.believe(volt, ana);
@@ -433,6 +439,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
         },
     );
     save_terms(&mut world, volt, "weak", "no-sharing");
+
     let hers = world.done(
         ana,
         terms::Propose {
@@ -442,6 +449,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
         },
     );
     world.settle();
+
     let id = world
         .done(
             volt,
@@ -455,6 +463,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
         .proposal
         .shown
         .long();
+
     world.done(
         volt,
         terms::Reply {
@@ -480,6 +489,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
             .name,
         TERMS
     );
+
     world.done(ana, choice(wish, seen));
     world.settle();
     let agreement = Some(world.stored_grants(ana, Direction::Given)[0].agreement);
@@ -521,6 +531,7 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
         month: 12,
         ends: world.wall(ana).after(DAY),
     };
+
     let answers = MonthlyAnswers {
         month,
         values: vec![(
@@ -547,6 +558,7 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
         Err(Refusal::OfferDoesNotAsk { .. })
     ));
     assert!(world.done(ana, only(Some(&[INCOME, NAME]))));
+
     world.settle();
     assert_eq!(
         [INCOME, NAME].map(|path| world.text(volt, ana, path)),
@@ -636,6 +648,7 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
         world.pair(volt, *person);
         follow(&mut world, *person, &Vec::from_iter(Category::iter()));
     }
+
     world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
     world.crash(volt);
     world.start(volt);
@@ -658,16 +671,19 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     let first = world.done(ana, trade::wish(None)).id;
     let seen = found(&mut world, ana, first).remove(0).id;
     assert!(world.done(ana, choice(first, seen)));
+
     world.done(ana, sending(wish, "volt"));
     world.done(volt, offers::Publish(offer(&world, volt, "Lost")));
     quoted(&mut world, volt, "Lost too");
     assert_eq!(names(&mut world, ana, wish).len(), 3);
+
     world.put_back(volt, copy);
     world.run_for(Duration::from_secs(600));
     assert!(
         names(&mut world, ana, wish).is_empty(),
         "a thief could make offers too"
     );
+
     world.believe(ana, volt);
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert!(
@@ -732,6 +748,7 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
         world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
         quoted(&mut world, volt, "Quote");
         assert_eq!(names(&mut world, ana, wish).len(), 2);
+
         if is_forgotten {
             world.forget(volt, ana);
             assert!(names(&mut world, ana, wish).is_empty());
@@ -741,6 +758,7 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
             );
             continue;
         }
+
         for days in [40, 140] {
             [ana, volt]
                 .into_iter()
@@ -748,6 +766,7 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
             world.run_for(Duration::from_secs(7_200));
             assert!(open_at(&mut world, volt).is_empty());
         }
+
         let tables = [
             Table::Wishes,
             Table::FollowedOffers,
@@ -882,11 +901,13 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
         peer: "volt".to_owned(),
     });
     assert_eq!(world.outcome(ana, sending(wish, "volt")).err(), too_old);
+
     let following = wishes::Follow {
         peer: "volt".to_owned(),
         categories: vec![Category::Energy],
     };
     assert_eq!(world.outcome(ana, following).err(), too_old);
+
     follow(&mut world, ana, &[]);
     assert!(world.done(ana, wishes::Follows).is_empty());
     assert_eq!(
@@ -946,10 +967,12 @@ fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ah
     world.done(ana, sending(wish, "volt"));
     world.set_clock_ahead(ana, 0);
     assert_eq!(open_at(&mut world, volt).len(), 1);
+
     world.run_for(34 * DAY);
     assert!(open_at(&mut world, volt).is_empty());
     // The end of a wish that the company no longer knows does no harm.
     assert!(world.done(ana, wishes::Show(wish.long())).ended.is_none());
+
     world.done(ana, wishes::Close(wish.long()));
     world.settle();
     assert_eq!(world.peer(ana, volt).queued, 0);

@@ -70,6 +70,7 @@ impl Default for Crowd {
         };
         let networks = (0..NETWORKS).map(start).collect();
         let (nodes, links, timers, timer_of) = Default::default();
+
         Self {
             nodes,
             networks,
@@ -182,6 +183,7 @@ impl Crowd {
             }
             next = self.events.try_recv().ok();
         }
+
         while let Some((_, customer)) = self
             .timers
             .first()
@@ -204,6 +206,7 @@ impl Crowd {
             event,
             NetworkEvent::DialFailed { .. } | NetworkEvent::Failed { .. }
         ));
+
         Some(match event {
             NetworkEvent::LinkUp { link, dialled, .. } => {
                 self.links.insert((network, link), split(dialled?).0);
@@ -262,6 +265,7 @@ impl Crowd {
         if let Some(at) = self.timer_of.remove(&customer) {
             self.timers.remove(&(at, customer));
         }
+
         if let Some(at) = self.nodes[customer]
             .wake_in()
             .map(|wait| Instant::now() + wait)

@@ -102,6 +102,7 @@ impl Shop {
                 self.crowd.give(customer, accept),
             ));
         }
+
         for (customer, id, ticket) in invited {
             let theirs = self.crowd.answer::<command::Accept>(customer, ticket)?;
             if theirs.stage != PairingStage::Comparing {
@@ -110,6 +111,7 @@ impl Shop {
                     theirs.ended
                 ));
             }
+
             let ours = post(
                 &api,
                 &format!("/v1/pairings/{id}/confirm"),
@@ -120,6 +122,7 @@ impl Shop {
                     "customer {customer} sees other words than the shop"
                 ));
             }
+
             self.crowd.give(
                 customer,
                 command::Confirm {
@@ -129,6 +132,7 @@ impl Shop {
             );
             lent.push((customer, text(&ours["peer"])));
         }
+
         let first = self.count();
         let mut tickets = Vec::new();
         for (customer, petname) in lent {
@@ -148,6 +152,7 @@ impl Shop {
             let lend = grant(SHOP, FIELDS.map(column).to_vec(), Mode::Follow);
             tickets.push((customer, petname, self.crowd.give(customer, lend)));
         }
+
         for (customer, petname, ticket) in tickets {
             let grant = self.crowd.answer::<command::Grant>(customer, ticket)?.grant;
             self.customers.push(Customer { petname, grant });
@@ -235,6 +240,7 @@ impl Shop {
                 .0
                 .purge
         };
+
         let confirmed = self
             .crowd
             .until(|crowd| (purge(crowd) == Purge::Confirmed).then_some(()));
@@ -331,6 +337,7 @@ impl Shop {
             )
         };
         let waited = self.crowd.until(|crowd| holds(&shop(crowd)).then_some(()));
+
         waited.map_err(|why| {
             format!(
                 "customer {customer} {what}: {why}; it sees {:?}",

@@ -40,6 +40,7 @@ pub(super) async fn run(wishes: u32) {
                 .expect("three links are allowed");
         }
     }
+
     let began = Instant::now();
     let posted = Arc::<AtomicU32>::default();
     let mut posters = JoinSet::new();
@@ -52,6 +53,7 @@ pub(super) async fn run(wishes: u32) {
         ));
         readers.spawn(follow(place.clone(), wishes as usize, began));
     }
+
     for (quarter, index) in (1..).zip(KILLED) {
         while posted.load(Ordering::Relaxed) < wishes / 4 * quarter {
             sleep(PAUSE / 10).await;
@@ -60,6 +62,7 @@ pub(super) async fn run(wishes: u32) {
         sleep(Duration::from_secs(2)).await;
         markets[index] = places[index].start();
     }
+
     posters.join_all().await;
     let all_posted = began.elapsed();
     let boards = readers.join_all().await;

@@ -33,6 +33,7 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
         files >= wanted,
         "this needs {wanted} open files, and the system allows {files}"
     );
+
     let dir = Dir::new();
     let place = Place::several(&dir, 1).remove(0);
     let market = place.start();
@@ -51,15 +52,18 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
             {}
         });
     }
+
     let began = Instant::now();
     let mut writers = JoinSet::new();
     let mut readers = JoinSet::new();
     for writer in 0..WRITERS {
         writers.spawn(write(place.clone(), writer, seconds));
     }
+
     for reader in 0..READERS {
         readers.spawn(read(place.clone(), reader, seconds));
     }
+
     let (writes, reads) = tokio::join!(took(writers), took(readers));
     let elapsed = began.elapsed().as_secs_f64();
     let mut caller = Caller::to(&place.address)
@@ -71,6 +75,7 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
             .await
             .expect("the market answers");
     }
+
     waiters.join_all().await;
     let peak =
         machine::field(&format!("/proc/{}/status", market.id()), "VmHWM").expect("the market runs");
@@ -80,6 +85,7 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
         .parse::<f64>()
         .expect("a number of KiB")
         / 1_024.0;
+
     for (name, goal, spans) in [
         ("MARKET writes", 130.0, writes),
         ("MARKET reads", 1_900.0, reads),
@@ -94,6 +100,7 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
         );
         measure::line(name, "sqlite", said);
     }
+
     let verdict = measure::verdict(&[(peak_mib, GOAL_MIB)]);
     let said = format_args!(
         "{peak_mib:.0} MiB at most, with {waiting} waiting readers; goal {GOAL_MIB}: {verdict}"

@@ -81,6 +81,7 @@ pub(super) fn measure(company: &Company) {
             sent += plain.commit(&batch);
         }
         assert!(!sent.is_zero(), "the change arrives");
+
         series.push(sent + twin, figure, 1);
         engine.push(twin.as_secs_f64());
         statements.push(sent.as_secs_f64());
@@ -172,6 +173,7 @@ impl Plain {
             client.prepare(COMMIT).await.map(|statement| (client, statement))
         });
         let (client, statement) = connected.expect("the server runs");
+
         Self {
             runtime,
             client,
@@ -195,6 +197,7 @@ impl Plain {
         let no_text = None::<&str>;
         let began = Instant::now();
         self.position += 1;
+
         let sent = self.runtime.block_on(self.client.query_one(
             &self.statement,
             &[

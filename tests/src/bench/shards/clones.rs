@@ -80,6 +80,7 @@ pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
     let Ok(Watched::TakenOver(vault)) = shard.watch() else {
         return Err("the shard was not released".to_owned());
     };
+
     let vault = Vault::read(&vault)
         .expect("it is a vault")
         .unlock_open()
@@ -97,6 +98,7 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
         running: Duration::ZERO,
     };
     let originals = originals(&Tx::new(&*store, vault, &mut rng, now), vault, &rows)?;
+
     // A clone's rows depend on no stored row but the feed's head, so the database is not asked.
     let nothing = MemoryStore::new();
     let mut meta = Batch::new();
@@ -108,6 +110,7 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
     rows.iter()
         .for_each(|(key, value)| keep_meta(key, value, &mut meta));
     let mut batch = Batch::new();
+
     for clone in 0..count {
         let below = Overlay::new(&nothing, &meta);
         let mut tx = Tx::new(&below, vault, &mut rng, now);
@@ -148,6 +151,7 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
             .into_iter()
             .chain([id.into()]);
         owners.extend(marks.map(|mark| (mark, all.len())));
+
         all.push(Original {
             id,
             grant,
@@ -156,10 +160,12 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
             rows: Vec::new(),
         });
     }
+
     for (key, value) in stored {
         let Some(table) = Table::of(key).filter(|table| !NOT_COPIED.contains(table)) else {
             continue;
         };
+
         let plain = if table.sealing() == Sealing::Raw {
             value.clone()
         } else {
@@ -193,6 +199,7 @@ impl Original {
                 .map(|old| (*self.id.scope(old).as_bytes(), *id.scope(old).as_bytes())),
         );
         changes.push((self.id.into(), id.into()));
+
         for (key, plain) in &self.rows {
             let table = Table::of(key).expect("it was read from one");
             let key = if table == Table::GrantIds {
@@ -211,6 +218,7 @@ impl Original {
             let bucket = vault.bucket(key.bucket());
             let plain = changed(plain, &changes);
             let generation = bucket.generation().to_le_bytes();
+
             let stored = seal_behind(
                 &generation,
                 bucket.key(),
@@ -222,6 +230,7 @@ impl Original {
             );
             tx.put_raw(&key, stored);
         }
+
         let mut peer = Relationship::load(tx, id)?;
         let grant = Grant::open_with(tx, id)?.remove(0);
         peer.petname = format!("{} {clone}", peer.their_profile.name);

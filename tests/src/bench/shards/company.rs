@@ -69,6 +69,7 @@ impl Company {
             fs::set_permissions(dir.at(name), fs::Permissions::from_mode(0o600))
                 .expect("the file is ours");
         }
+
         Self {
             postgres,
             daemon: daemon.to_owned(),
@@ -103,6 +104,7 @@ impl Company {
             "read:delivery",
             "metrics",
         ];
+
         let made = Outcome::of(self.command(&node.home).args(add), b"")
             .json()
             .expect("a key is made");
@@ -165,6 +167,7 @@ impl Company {
             .sum();
         let now = self.statements();
         let [reads, commits, wal_bytes] = [0, 1, 2].map(|column| now[column] - counts[column]);
+
         Ok(Spent {
             elapsed,
             nodes,
@@ -260,6 +263,7 @@ pub fn read_feed(gateway: &Gateway, key: &str, cursor: &mut String) -> Vec<Strin
         if items.is_empty() {
             return people;
         }
+
         people.extend(
             items
                 .iter()

@@ -60,6 +60,7 @@ pub(super) fn measure(
             kept.iter().for_each(|kept| company.save(kept));
         }
     }
+
     sizes(company);
     let mut shop = Shop::of(company.join("0"));
     let key = company.key(&shop.node);
@@ -71,6 +72,7 @@ pub(super) fn measure(
         .to_owned();
     fill(&mut shop, 3 * ACTING)?;
     shop.write(0..3 * ACTING)?;
+
     let mut large = Large {
         company,
         shop,
@@ -112,6 +114,7 @@ fn say_spent(heading: &str, spent: Spent, count: usize) {
     let [node, database, reads, commits, wal] = all.map(|all| all / count as f64);
     let node = Seconds(node);
     let database = Seconds(database);
+
     say(
         heading,
         &format!(
@@ -184,6 +187,7 @@ impl Large<'_> {
                 longest = longest.max(began.elapsed());
                 self.shop.crowd.run_for(LOOK_EVERY);
             }
+
             working
                 .join()
                 .expect("it only returns")
@@ -199,6 +203,7 @@ impl Large<'_> {
                 .ok_or("the gateway does not serve")?;
             self.shop.crowd.run_for(LOOK_EVERY);
         }
+
         let read = since(began);
         self.shop.change(0..1)?;
         let changed = since(began);
@@ -232,6 +237,7 @@ impl Large<'_> {
                 "start, the page",
                 &format!("Today and Customers after {page}  goal 5 s: {met}"),
             );
+
             let longest = large.longest_wait(|| {
                 let status = api
                     .get("/v1/status", &[])
@@ -290,6 +296,7 @@ impl Large<'_> {
             feed,
             1,
         );
+
         let cold = self.spent(|large| {
             people[..READS]
                 .iter()
@@ -320,6 +327,7 @@ impl Large<'_> {
                 .gateway
                 .get(&self.key, &format!("/v1/people?limit=500&after={next}"));
         }
+
         for (heading, action) in actions {
             self.company.postgres.sql("CHECKPOINT");
             let spent = self.spent(|Self { shop, .. }| {
@@ -365,6 +373,7 @@ impl Large<'_> {
         ];
         let company = self.company;
         let home = self.shop.node.home.clone();
+
         for (place, words) in commands.into_iter().enumerate() {
             let share = REVOKING.len() / commands.len();
             let mut customers = REVOKING.skip(place * share).take(share);
@@ -377,6 +386,7 @@ impl Large<'_> {
             let began = Instant::now();
             let mut longest = 0.0_f64;
             let mut count = 0;
+
             let ended = loop {
                 // The pauses grow, so that there are customers left for all of a long command.
                 if began.elapsed() >= LOOK_EVERY * count * count
@@ -387,6 +397,7 @@ impl Large<'_> {
                     longest = longest.max(since(asked).0);
                     count += 1;
                 }
+
                 self.shop.crowd.run_for(LOOK_EVERY / 2);
                 if let Some(ended) = child.try_wait().map_err(|error| error.to_string())? {
                     break ended;

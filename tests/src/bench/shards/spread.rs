@@ -44,6 +44,7 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
         thread::sleep(IDLE);
         Ok(())
     };
+
     // The nodes learn of each other and of the key meanwhile.
     rest()?;
     let idle = company.spent(&nodes, rest)?;
@@ -54,6 +55,7 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
         &|shop| (0..each).try_for_each(|customer| shop.change(customer..customer + 1)),
         &|shop| (0..each).try_for_each(|customer| shop.revoke(customer)),
     ];
+
     let busy = company.spent(&nodes, || {
         for round in rounds {
             shops.iter_mut().try_for_each(round)?;
@@ -67,6 +69,7 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
         }
         Ok(())
     })?;
+
     let net = |of: fn(&Spent) -> f64| {
         (of(&busy) - of(&idle) / idle.elapsed * busy.elapsed) / CUSTOMERS as f64
     };

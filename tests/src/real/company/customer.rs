@@ -63,6 +63,7 @@ impl Customer {
                 .filter(is_free)
                 .map(|(number, _)| number),
         );
+
         match (rng.below(5), free.get(rng.index(LOANS_MAX - 1))) {
             (0 | 1, Some(loan)) => self.revoke(*loan),
             (0 | 1, None) => self.lend(false).map(drop),
@@ -139,6 +140,7 @@ impl Customer {
         else {
             return Ok(None);
         };
+
         let lent = answer["lent"].as_array().into_iter().flatten();
         let texts = lent
             .filter_map(|loan| Some(loan["fields"]["text"].as_str()?.to_owned()))
@@ -147,6 +149,7 @@ impl Customer {
         if answer["state"] != "paired" {
             findings.push(format!("{} is {}", self.node.name, answer["state"]));
         }
+
         if findings.is_empty() {
             Ok(Some(texts))
         } else {
@@ -197,6 +200,7 @@ impl Customer {
             let path = format!("{}/total", record["id"].as_str().unwrap_or_default());
             totals.push(self.get("/v1/fields", &[("path", &path)])?["items"][0]["value"].clone());
         }
+
         let is_wrong = |number: &u64| {
             totals
                 .iter()

@@ -55,6 +55,7 @@ impl Fleet {
                     &places[1],
                 ];
                 node.run_with = words.map(str::to_owned).to_vec();
+
                 match (shard, letter) {
                     (0, "a") => {
                         node.init("sled", "vendor");
@@ -68,6 +69,7 @@ impl Fleet {
                 fleet.gateways.push(Gateway { address });
             }
         }
+
         fleet.key = fleet.add_key(0, "programs")?;
         let writer = fleet.writer(0)?;
         fleet.homes[writer].does(&[
@@ -157,6 +159,7 @@ impl Fleet {
         let Some(ended) = node.wait(Duration::ZERO) else {
             return Ok(false);
         };
+
         if ended.is_plain() != Ok(1) || !ended.said.contains("node-shard-fenced") {
             return Err(format!(
                 "{} ended with {:?}: {}",
@@ -165,6 +168,7 @@ impl Fleet {
                 tail(&ended.said)
             ));
         }
+
         self.fenced += 1;
         begin(node).map(|()| true)
     }

@@ -84,6 +84,7 @@ impl Ledger {
             }
             known += usize::from(version.is_some());
         }
+
         if known != texts.len() {
             findings.push(format!(
                 "c{} is shown with what they did not lend: {texts:?}",

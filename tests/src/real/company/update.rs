@@ -38,6 +38,7 @@ impl Scene<'_> {
                 began.elapsed()
             );
         }
+
         within("the mirror's view of paused customers", || {
             Ok(self.database.has_view("paused").then_some(()))
         })?;
@@ -56,6 +57,7 @@ impl Scene<'_> {
                 "the updated standby took the shard from a writer that was running".to_owned(),
             );
         }
+
         self.serves_again(fleet, witness)?;
         self.with_locked_row(witness, || {
             fleet.stop(writer)?;

@@ -124,6 +124,7 @@ impl Honest {
                         }
                         tries += 1;
                     }
+
                     seen.lock()
                         .unwrap_or_else(PoisonError::into_inner)
                         .calls
@@ -133,6 +134,7 @@ impl Honest {
                 findings
             })
         };
+
         let deliveries = {
             let alice = alice.clone();
             let shop = shop.clone();
@@ -141,6 +143,7 @@ impl Honest {
             let stop = Arc::clone(&stop);
             thread::spawn(move || deliver(&alice, &shop, &name, &seen, &stop))
         };
+
         Self {
             seen,
             stop,
@@ -196,6 +199,7 @@ fn deliver(
         if stop.load(Relaxed) {
             break;
         }
+
         let text = format!("city {number}");
         let began = Instant::now();
         if let Err(fault) = alice.post(
@@ -206,6 +210,7 @@ fn deliver(
             thread::sleep(Duration::from_millis(200));
             continue;
         }
+
         while read(shop, PATH, Some(name)).ok().flatten().as_ref() != Some(&text) {
             if began.elapsed() > HONEST_DEADLINE {
                 findings.push(format!(
@@ -215,6 +220,7 @@ fn deliver(
             }
             thread::sleep(Duration::from_millis(3));
         }
+
         seen.lock()
             .unwrap_or_else(PoisonError::into_inner)
             .deliveries

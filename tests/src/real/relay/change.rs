@@ -9,6 +9,7 @@ pub fn changed(rng: &mut TestRng, mut bytes: Vec<u8>, other: &[u8]) -> Vec<u8> {
     if bytes.is_empty() {
         return vec![0];
     }
+
     let at = rng.index(bytes.len());
     match rng.below(8) {
         0..=2 => bytes[at] ^= 1 << rng.below(8),

@@ -110,6 +110,7 @@ impl Seen {
         if answer.is_empty() {
             return;
         }
+
         self.answered.fetch_add(1, Relaxed);
         let taken_in = match channel {
             Channel::Pair => match PairAnswer::decode(answer) {
@@ -126,6 +127,7 @@ impl Seen {
                 other => Some(format!("{other:?}")),
             },
         };
+
         if let Some(answer) = taken_in {
             let mut accepted = self.accepted.lock().unwrap_or_else(PoisonError::into_inner);
             let answer: String = answer.chars().take(80).collect();
@@ -173,6 +175,7 @@ impl Middle {
         let network = allod_network::start(config, told).map_err(|error| error.to_string())?;
         let (stop, stopped) = oneshot::channel();
         let dial = dial.to_owned();
+
         let between = Between {
             network,
             dial,
@@ -184,6 +187,7 @@ impl Middle {
             held: HashMap::new(),
             last: 0,
         };
+
         Ok(Self {
             task: tokio::spawn(between.run(events, stopped)),
             stop: Some(stop),
@@ -245,6 +249,7 @@ impl Between {
                 _ = &mut stopped => break,
             }
         }
+
         let (done, over) = oneshot::channel();
         self.command(NetworkCommand::Shutdown { done }).await;
         let _ = timeout(DIAL_DEADLINE, over).await;
@@ -356,6 +361,7 @@ impl Between {
                     said,
                 },
             );
+
             self.command(NetworkCommand::Request {
                 outbound_id,
                 link: to,
@@ -372,6 +378,7 @@ impl Between {
         if !self.seen.changes.load(Relaxed) || !self.rng.one_in(4) {
             return vec![(What::Honest, bytes)];
         }
+
         self.seen.changed.fetch_add(1, Relaxed);
         let twin = What::Twin(self.last);
         let old = self
@@ -409,6 +416,7 @@ impl Between {
         else {
             return;
         };
+
         match what {
             What::Honest => self.seen.keep(channel, said),
             What::Made => self
@@ -424,6 +432,7 @@ impl Between {
             }
         }
         let Some(exchange) = exchange else { return };
+
         let bytes = if self.seen.changes.load(Relaxed) && self.rng.one_in(6) {
             self.seen.changed.fetch_add(1, Relaxed);
             let other = self
@@ -435,6 +444,7 @@ impl Between {
         } else {
             bytes
         };
+
         self.command(NetworkCommand::Answer { exchange, bytes })
             .await;
     }
@@ -459,6 +469,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
                 addresses,
             })
             .await;
+
         let link = loop {
             match timeout(DIAL_DEADLINE, events.recv()).await {
                 Ok(Some(NetworkEvent::LinkUp {
@@ -475,12 +486,14 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
                 _ => break None,
             }
         };
+
         let Some(link) = link else {
             // A node lets in so many a second from one address.
             failures += 1;
             tokio::time::sleep(Duration::from_millis(50)).await;
             continue;
         };
+
         failures = 0;
         seen.links.fetch_add(1, Relaxed);
         let mut open = HashMap::new();
@@ -489,6 +502,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
             let Some((channel, bytes, other)) = seen.two(&mut rng, None) else {
                 break;
             };
+
             let bytes = match rng.below(4) {
                 0 => bytes,
                 // The session's id is the only part of a hello that is not authenticated.
@@ -498,6 +512,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
             last += 1;
             open.insert(OutboundId(last), channel);
             said += 1;
+
             let _ = network
                 .send(NetworkCommand::Request {
                     outbound_id: OutboundId(last),
@@ -507,11 +522,13 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
                 })
                 .await;
             waiting += 1;
+
             // The window of a link, and what a node takes in on one.
             if waiting >= 12 {
                 waiting -= settle(&mut events, &mut open, seen, 6).await;
             }
         }
+
         while !open.is_empty() {
             if settle(&mut events, &mut open, seen, 1).await == 0 {
                 break;
@@ -519,6 +536,7 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
         }
         let _ = network.send(NetworkCommand::Close { link }).await;
     }
+
     seen.replayed.fetch_add(said, Relaxed);
     let (done, over) = oneshot::channel();
     let _ = network.send(NetworkCommand::Shutdown { done }).await;

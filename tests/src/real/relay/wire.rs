@@ -151,10 +151,12 @@ async fn forward(from: TcpStream, node: SocketAddr, tapped: Arc<Tapped>) {
     let Ok(to) = TcpStream::connect(node).await else {
         return;
     };
+
     let _ = (from.set_nodelay(true), to.set_nodelay(true));
     let (from_read, from_write) = from.into_split();
     let (to_read, to_write) = to.into_split();
     let recorded = tapped.begin();
+
     // Whichever way ends first takes the other with it.
     tokio::select! {
         () = one_way(from_read, to_write, &tapped, Some(recorded)) => {}
@@ -192,6 +194,7 @@ async fn one_way(
         if let Some(connection) = recorded {
             tapped.keep(connection, piece);
         }
+
         tapped.passed.fetch_add(1, Relaxed);
         let mut out = piece.to_vec();
         let (touch, way) = tapped.rng(|rng| (rng.one_in(60), rng.below(6)));
@@ -218,6 +221,7 @@ async fn one_way(
                 }
             }
         }
+
         if let Some(held) = held.take() {
             out.extend(held);
         }
@@ -240,6 +244,7 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
             failures += 1;
             continue;
         };
+
         let node = nodes[rng.index(nodes.len())];
         // The source address varies, since a node limits connections per address.
         let from = own_address(rng.index(1 << 16));
@@ -248,9 +253,11 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
             failures += 1;
             continue;
         };
+
         let _ = stream.set_nodelay(true);
         tapped.plays.fetch_add(1, Relaxed);
         let mut pieces: Vec<Vec<u8>> = recording.into_iter().take(SAID_MAX).collect();
+
         // As it was, in another order, or with changes from some piece on.
         match rng.below(4) {
             0 => {}
@@ -265,11 +272,13 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
                 pieces[at] = changed(&mut rng, std::mem::take(&mut pieces[at]), &other);
             }
         }
+
         let mut answer = [0; 4096];
         for (number, piece) in pieces.iter().enumerate() {
             if said >= count || stream.write_all(piece).await.is_err() {
                 break;
             }
+
             // The first pieces are a handshake, which the other side may or may not answer.
             let heard = timeout(Duration::from_millis(3), stream.read(&mut answer)).await;
             let is_cut = matches!(heard, Ok(Ok(0) | Err(_)));
@@ -279,6 +288,7 @@ pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count
                 tokio::time::sleep(Duration::from_millis(25)).await;
                 break;
             }
+
             failures = 0;
             said += 1;
             if is_cut {

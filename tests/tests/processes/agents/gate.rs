@@ -35,10 +35,12 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
         .replace("[COMMAND]", "")
         .replace('[', "<")
         .replace(']', ">");
+
     let value = |word: &str| {
         let Some(name) = word.strip_prefix('<') else {
             return word.trim_end_matches('>').to_owned();
         };
+
         let name = name.split(['>', '|']).next().unwrap();
         let known = [
             ("ASK", ask),
@@ -50,6 +52,7 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
             ("PURPOSE", "service"),
             ("NAME", "Max"),
         ];
+
         let known = known
             .into_iter()
             .find_map(|(part, value)| name.contains(part).then_some(value));
@@ -63,6 +66,7 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     } else {
         line
     };
+
     // Its usage can't show that one of its options is needed.
     let line = if line.starts_with("companies set") {
         line + " --contract no"
@@ -76,6 +80,7 @@ fn commands(node: &Node, words: &str, ask: &str) -> Vec<String> {
     let below = listed
         .filter(|line| !line.starts_with("   "))
         .filter_map(|line| line.split_whitespace().next());
+
     // A comma comes before a command's other names.
     let below = below.map(|word| word.trim_end_matches(','));
     let own = (!usage.contains("<COMMAND>")).then_some(line);
@@ -134,6 +139,7 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
             )
         };
         let first = run(line);
+
         // Where an argument is one of a few words, the error names them.
         let words = first
             .stderr
@@ -147,6 +153,7 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
         let outcome = accepted.unwrap_or(first);
         let said = outcome.said() + &outcome.stderr;
         assert!(!said.contains("Secret"), "{line}: {said}");
+
         let is_open = OPEN.contains(&line.split(' ').next().unwrap());
         if outcome.exit != 6 && !is_open {
             unasked.push(format!("{line}: {said}"));
@@ -160,6 +167,7 @@ fn no_command_of_the_help_and_no_route_of_the_document_shows_or_lends_a_value() 
         if ["/v1/lock", "/v1/stop"].contains(&route.as_str()) {
             continue;
         }
+
         let path = route
             .replace("{id}", &ask)
             .replace("{name}", "Shop")
@@ -273,6 +281,7 @@ fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
     let mut status = [0; 12];
     form.read_exact(&mut status).unwrap();
     assert_eq!(&status, b"HTTP/1.1 100", "it is past the door");
+
     add(&ana, "Max");
     drop(
         form.write_all(b"lang=fr")
@@ -290,6 +299,7 @@ fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
     fs::write(&file, "its own words").unwrap();
     other.init(&["--passphrase-file", file.to_str().unwrap()]);
     let socket = std::path::PathBuf::from(add(&ana, "Max")["socket"].as_str().unwrap());
+
     // While it is locked, the node does not write its vault.
     ana.does("lock");
     fs::copy(other.home.join("vault"), ana.home.join("vault")).unwrap();
@@ -301,6 +311,7 @@ fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
         ),
         ("POST /v1/unlock", json!({ "passphrase": "its own words" })),
     ];
+
     for (line, body) in tries {
         assert_eq!(
             with_passphrase(&ana, "its own words", line, &body).json()["error"]["id"],
@@ -308,6 +319,7 @@ fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
             "{line}"
         );
     }
+
     ana.kill();
     fs::remove_dir_all(socket.parent().unwrap()).unwrap();
     ana.start();

@@ -209,6 +209,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
     let forged = String::from_utf8_lossy(&ready)
         .replace("dmarc=pass", "dmarc=none")
         .replace("19.99", "500.00");
+
     let mails = [
         ready,
         forged.into_bytes(),
@@ -238,6 +239,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
         skipped.contains("belvoir.example: Documents") && skipped.contains("€500.00"),
         "{skipped}"
     );
+
     let bills = Vec::from_iter(
         ana.items("documents")
             .into_iter()
@@ -248,6 +250,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
             && bills[0]["amount"] == "19.99"
             && bills[0]["guessed"].to_string().contains("amount")
     );
+
     let screen = read(
         &mut enter(&ana),
         &format!(
@@ -259,6 +262,7 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
         screen.contains("Pay at") && !screen.contains("pay.example"),
         "{screen}"
     );
+
     let news = today(&ana).concat();
     for words in [
         "going up from €13.49 to €14.99",
@@ -286,6 +290,7 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
         .unwrap();
         ana.tries(&format!("import {} {more}", file.display()))
     };
+
     let with = |supply: &str| {
         let map = world.place().join("map.toml");
         fs::write(&map, format!("supply = '{supply}'")).unwrap();
@@ -296,6 +301,7 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
         import("0.25", "").unwrap()["table"]["readings"][0]["assumed"],
         true
     );
+
     let before = used();
     assert!(
         import("2.0", "")

@@ -45,6 +45,7 @@ fn story(habits: u8) {
             node.environment = clock_at("2031-01-06");
             node.started()
         });
+
     let mut visit = Visit {
         browser,
         ana,
@@ -110,6 +111,7 @@ impl Visit {
         let first = parse_rfc3339("2030-09-23T00:00:00Z").unwrap();
         let at = |hour| rfc3339(first.after(std::time::Duration::from_hours(hour)));
         let mut used = String::new();
+
         for hour in 0..100 * 24 {
             let kwh = if (6..22).contains(&(hour % 24)) {
                 "0.2"
@@ -118,6 +120,7 @@ impl Visit {
             };
             writeln!(used, "{kwh}, {}, {}", at(hour), at(hour + 1)).unwrap();
         }
+
         let file = world.place().join("meter.csv");
         fs::write(&file, format!("Consumption (kwh), Start, End\n{used}")).unwrap();
         ana.does(&format!("import {}", file.display()));
@@ -126,6 +129,7 @@ impl Visit {
             pair(shop, ana);
             shop.does("terms accept SD-BASE-DP");
         }
+
         let price = json!({"currency": "EUR", "monthly": "9", "kwh": "0.15"});
         let large = json!({"name": self.says("Large homes", "Grande maison"), "category": "energy",
             "areas": ["FR"], "price": price, "asks": [NAME],
@@ -196,6 +200,7 @@ impl Visit {
             self.says("Large homes", "Grande maison"),
         );
         assert_eq!(self.prices(), [93_840, 54_600]);
+
         browser.find(".offer:last-child .late");
         assert_eq!(
             browser.run("return document.querySelector('a[href*=choose]')"),
@@ -306,6 +311,7 @@ impl Visit {
         let serve = [
             "market", "serve", "--json", "--url", &url, "--listen", &listen,
         ];
+
         // A market refuses a wish whose last day is far from its own clock.
         let mut market = Running::start(
             self.world
@@ -323,6 +329,7 @@ impl Visit {
             self.says("The market sees your IP address", "votre adresse IP"),
         );
         assert_eq!(browser.texts(".record mark").len(), 3);
+
         self.step("[value=send]", "offers-published");
         assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
         browser.go("/buy/sources/block?domain=spam.example&then=/buy/sources");
@@ -345,6 +352,7 @@ impl Visit {
             browser.texts(".record mark"),
             ["Ana Martin", "06 39 98 12 34"]
         );
+
         browser.awaits(
             "main",
             self.says(
@@ -353,6 +361,7 @@ impl Visit {
             ),
         );
         assert!(lumen.reads(NAME, "Ana").is_err());
+
         browser.follow("form[action*=choose] button");
         lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
         browser.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
@@ -388,6 +397,7 @@ impl Visit {
             self.brise
                 .does(&format!("offer publish {}", self.file(&offer)));
         }
+
         self.ana.does("offer follow Brise --category bank");
         let wish = self
             .ana
@@ -398,6 +408,7 @@ impl Visit {
         self.brise.stop();
         let browser = &self.browser;
         assert_eq!(self.prices(), [200, 300, 100]);
+
         browser.awaits(
             ".offer:first-child",
             self.says("Lowest price", "Le prix le plus bas"),
@@ -411,9 +422,11 @@ impl Visit {
             browser.run("return document.forms.choose.checkValidity()"),
             json!(false)
         );
+
         browser.click(".asked input");
         self.step("#choose button", "offer-waiting");
         assert_eq!(self.prices(), [300, 200, 100]);
+
         browser.follow(".top [data-wait] button");
         browser.awaits(
             ".top",

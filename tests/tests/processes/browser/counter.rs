@@ -133,12 +133,14 @@ fn lend_on_one_screen(browser: &Browser) {
     let size = browser
         .run("const page = document.documentElement; return [page.scrollWidth, page.scrollHeight]");
     assert_eq!(size, serde_json::json!([390, 844]));
+
     let hidden_or_below = browser.run(
         "const box = selector => document.querySelector(selector).getBoundingClientRect();
          return ['h1', '.request .soft', '.asked', '#until', '#follow', 'form .note']
            .filter(one => !box(one).height || box(one).bottom > box('button.counts').top)",
     );
     assert_eq!(hidden_or_below, serde_json::json!([]));
+
     let second_tap_lends = browser.run(
         "const no = document.querySelector('#no'), box = no.getBoundingClientRect();
          no.open = true;

@@ -52,6 +52,7 @@ impl Story {
             inviting.next_json()["invitation"].as_str().unwrap()
         ));
         assert_eq!(inviting.end().0, 0);
+
         ana.does("set contact/me/name='Ana Martin' contact/me/email=ana@example.org contact/me/phone=0639981234");
         ana.does("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
         let [counter, home] = [&shop, &ana].map(|node| {
@@ -72,6 +73,7 @@ impl Story {
             .unwrap()
             .to_owned();
         assert!(customer.contains("/customers/c-"), "{customer}");
+
         Self {
             browser,
             shop,
@@ -191,13 +193,16 @@ impl Story {
             browser.follow(SEND);
             self.awaits("#said", english, french);
         }
+
         browser.look("customer-invoice");
         browser.go(&self.home);
         browser.follow(".needs .button[href^='/gifts/']");
         assert!(self.shows("2027/014") && self.shows(total));
+
         browser.look("invoice-given");
         browser.follow("button[value=yes]");
         assert_eq!(self.ana.items("gifts")[0]["accepted"], true);
+
         browser.go(&format!("{}/documents", self.home));
         browser.follow(".ledger a");
         browser.awaits("#paper", "Six bottles");
@@ -217,6 +222,7 @@ impl Story {
                 browser.run("return document.querySelectorAll('.asked :checked').length"),
                 0
             );
+
             browser.click("input[value$=email]");
             browser.look("lend");
             browser.follow(SEND);
@@ -270,6 +276,7 @@ impl Story {
         browser.go(&self.customer);
         browser.look("customer");
         browser.follow("#asked button");
+
         until("the ask is withdrawn", 60, || {
             self.ana
                 .items("asks")
@@ -325,6 +332,7 @@ impl Story {
         browser.look("customer-end");
         browser.follow(super::BUTTON);
         assert_eq!(self.shop.does("peers show 10042")["state"], "closed");
+
         let counts = Vec::from_iter(
             self.ana
                 .items("used")

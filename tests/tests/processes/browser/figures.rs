@@ -70,6 +70,7 @@ fn statement() -> String {
             "VIR SEPA RECU /DE ATELIER CLAIRVAL /MOTIF SALAIRE",
             231_050,
         );
+
         for (day, shop) in [
             (3, "CARREFOUR CITY"),
             (10, "LIDL 2210"),
@@ -82,6 +83,7 @@ fn statement() -> String {
                 -1_000 - odd * i64::from(day) % 7_001,
             );
         }
+
         if month % 4 == 0 {
             line(21, "AVOIR CB DARTY 0412", 4_900 + odd * 3);
         }

@@ -18,6 +18,7 @@ fn a_dropped_export_leads_to_its_charts() {
     browser.drop_file(put(&world, "export.xml", &first_export()).as_ref());
     browser.awaits("main", "Allod reads only steps, sleep, weight and pulse");
     browser.follow("a[href='/insights/health']");
+
     for said in [
         "You walked 3,200",
         "You slept 1",
@@ -27,6 +28,7 @@ fn a_dropped_export_leads_to_its_charts() {
     ] {
         browser.awaits("main", said);
     }
+
     browser.look("health");
     browser.follow("a[href$='by=month']");
     browser.awaits("main", "pulse averaged 65");

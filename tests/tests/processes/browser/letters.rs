@@ -54,6 +54,7 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
         "request-answered",
     );
     go("/move");
+
     [
         ("#street", "8 rue des Glycines"),
         ("#postcode", "69003"),
@@ -96,6 +97,7 @@ fn busy_household(world: &World) -> Node {
         let months = (0..12_i32).map(|months| day(days).saturating_sub(months.months()));
         paid.extend(months.map(|date| format!("{date};{row};EUR\n")));
     }
+
     bring_statement(world, &ana, &paid);
     ana.does("set 'contact/me/name=Ana Martin'");
     std::fs::write(

@@ -44,6 +44,7 @@ impl Visit {
         browser.look("today");
         self.see("/companies", "companies");
         browser.follow("a[href^='/asks/']");
+
         // A similar value is only a guess, so it is offered unticked.
         assert_eq!(
             browser.run("return document.querySelector('.missing input').value"),
@@ -53,6 +54,7 @@ impl Visit {
             browser.run("return document.querySelector('[value$=city]').checked"),
             false
         );
+
         browser.click("input[value$=city]");
         browser.look("ask-missing");
         browser.click("#no summary");
@@ -77,6 +79,7 @@ impl Visit {
         if name.ends_with(".csv") {
             browser.run("document.querySelector('#kind').value = 'transaction'");
         }
+
         if browser.habits.scripts && !browser.habits.narrow {
             browser.drop_file(&file);
         } else {
@@ -112,6 +115,7 @@ impl Visit {
         browser.follow("a[href='/import/held']");
         browser.look("import-held");
         assert_eq!(ana.get(&phone), "0639980001");
+
         browser.click("input[value=then]");
         browser.follow(BUTTON);
         self.shop.awaits(&phone, ANA, "0639980002");
@@ -122,9 +126,11 @@ impl Visit {
         self.see("/data", "data");
         self.see("/data?q=lyon", "data-search");
         assert_eq!(browser.texts(".ledger li").len(), 2);
+
         self.see("/data/transaction", "data-kind");
         browser.awaits("tbody", self.says("1,250.50", "1\u{202f}250,50"));
         assert_eq!(browser.texts("tbody .yours"), ["Boulangerie", "Loyer Lyon"]);
+
         self.see("/import", "import");
         browser.go("/import/done");
         browser.follow("a[href$=undo]");
@@ -163,6 +169,7 @@ impl Visit {
                 .trim_matches('"'),
             "49.95"
         );
+
         browser.follow("main > p > a[href^='/remove']");
         browser.look("remove");
         browser.follow(BUTTON);
@@ -196,6 +203,7 @@ impl Visit {
             browser.fill("#name", "Library");
             browser.follow(same);
             browser.look(screen);
+
             request(
                 &library,
                 "POST",
@@ -203,6 +211,7 @@ impl Visit {
                 r#"{"same":true}"#,
             );
         }
+
         browser.awaits("#said", "Library");
         browser.follow("a[href$='/end']");
         browser.look("end");
@@ -286,6 +295,7 @@ impl Visit {
             browser.find("#stopped");
             browser.look("stopped");
         }
+
         let other = Desktop::new(&self.world, "laptop");
         browser.go(&other.launch(&[]));
         browser.follow(self.says("[form][value=en]", "[form][value=fr]"));

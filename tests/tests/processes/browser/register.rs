@@ -29,6 +29,7 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     browser.drop_file(put(&world, "inbox", &inbox()).as_ref());
     browser.awaits("h1", "2 companies have your data");
     browser.look("found");
+
     for (link, name) in [
         (".name a", "company-found"),
         ("a[href^='/companies/search']", "company-search"),
@@ -41,6 +42,7 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
         browser.look(name);
     }
     assert_eq!(ana.does("companies show Ondelle")["guessed"], false);
+
     for (path, name) in [
         ("/companies/add", "company-add"),
         ("/import", "import-folders"),
@@ -86,6 +88,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             ana.environment
                 .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
         }
+
         ana.start();
         let mail = mbox(
             &[
@@ -105,6 +108,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             browser.awaits("main", text);
             browser.look(name);
         };
+
         let said = |english, french| {
             if browser.habits.french {
                 french
@@ -129,6 +133,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             ana.does("companies show company/ondelle")["email"],
             "contact@ondelle.example"
         );
+
         step("a[href$=same]", "Salle Ourcq", "company-same");
         step(
             ".ledger a",
@@ -140,6 +145,7 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
             2,
             "looking joins nothing"
         );
+
         step(
             "main form button",
             said("You merged", "Vous avez réuni"),

@@ -19,6 +19,7 @@ fn rules_and_breaches_in_both_languages() {
             ana.environment
                 .push(("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned()));
         }
+
         ana.start();
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
@@ -36,6 +37,7 @@ fn rules_and_breaches_in_both_languages() {
         for asked in ["birthday", "email"] {
             shop.does(&format!("ask ana contact/me/{asked} --purpose delivery"));
         }
+
         until("the rule lends", 60, || ana.items("grants").len() == 2);
         shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
         until("the notice arrives", 60, || {
@@ -46,6 +48,7 @@ fn rules_and_breaches_in_both_languages() {
             browser.follow(&format!(".needs a[href^='/{screen}']"));
             browser.look(&format!("rules-{screen}"));
         }
+
         browser.go("/");
         browser.look("rules-today");
     }

@@ -109,6 +109,7 @@ fn while_the_second_is_down(browser: &Browser, his: &str) {
         browser.awaits("#missing", says("shard 1", "partition 1"));
         browser.look(&format!("shards-down-{name}"));
     }
+
     browser.awaits(
         "h1",
         says("Some information can’t be shown", "Tout ne peut pas"),

@@ -27,6 +27,7 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
         if browser.habits.french {
             crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
         }
+
         browser.go(ana.does("open")["url"].as_str().unwrap());
         browser.go("/terms/choose");
         browser.click("#SD-BASE-DP");

@@ -51,6 +51,7 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
                 shop.refused("allod_wrong", &call, Value::Null),
                 refusal(401, "keys-unauthorized")
             );
+
             let (scope, key) = all_but
                 .iter()
                 .find(|(scope, _)| operation["tags"][0] == *scope)

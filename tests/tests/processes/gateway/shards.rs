@@ -67,6 +67,7 @@ fn accepts(person: &Node, invited: &Value, gateway: &Gateway, key: &str) -> Stri
         &format!("POST {path}/confirm"),
         json!({ "same": true }),
     );
+
     until("both sides", 90, || {
         person
             .items("peers")
@@ -91,6 +92,7 @@ fn read_on(gateway: &Gateway, key: &str, mut cursor: String) -> (BTreeSet<String
             &format!("/v1/feed?after={cursor}"),
         );
         assert_eq!(page["restarted"], Value::Null);
+
         cursor = text(&page["cursor"]);
         if people(&page).is_empty() {
             return (met, cursor);
@@ -169,6 +171,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
         for (person, city) in [(&a, "Albi"), (&c, "Caen")] {
             until("the city", 60, || gateway.lent(key, person)["city"] == city);
         }
+
         let status = |key: &str, path: &str| {
             gateway
                 .call(key, &format!("GET {path}"), Value::Null)
@@ -181,9 +184,11 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
             status("allod_guess", &nobody(1)) == 401
         });
         assert_eq!(people(&gateway.get(key, "/v1/people?customer=C")), [&*c]);
+
         until("both requests", 60, || {
             people(&gateway.get(key, "/v1/rights")).len() == 2
         });
+
         // Requests that are due at the same time stand in the order of their random ids.
         let askers = people(&without(Value::Null, gateway, key, "/v1/rights"));
         assert_eq!(BTreeSet::from_iter(&askers), BTreeSet::from([&a, &c]));
@@ -199,6 +204,7 @@ fn any_gateway_answers_for_any_customer_and_a_shard_that_is_down_stops_only_its_
                     &format!("/v1/{path}?limit=1&after={after}"),
                 )
             };
+
             let pages =
                 std::iter::successors(Some(page("")), |last| last["next"].as_str().map(page));
             assert_eq!(
@@ -480,6 +486,7 @@ fn a_key_goes_only_where_the_sealed_notice_says_and_opens_no_inner_path() {
                 .status
                 .success()
         );
+
         let file = |name: &str| member.home.join(name).display().to_string();
         vec![
             "--tls-cert".to_owned(),

@@ -27,6 +27,7 @@ pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (Stri
             .take_while(|line| !line.is_empty()),
     );
     assert_eq!(head[0], "POST /bell HTTP/1.1");
+
     let headers = BTreeMap::from_iter(head.iter().filter_map(|line| line.split_once(": ")));
     let mut body = vec![0; headers["content-length"].parse().unwrap()];
     reader.read_exact(&mut body).unwrap();
@@ -42,6 +43,7 @@ pub(super) fn bell(receiver: &TcpListener, secrets: &str, status: &str) -> (Stri
         headers["webhook-signature"],
         Vec::from_iter(secrets.split(' ').map(sign)).join(" ")
     );
+
     write!(
         stream,
         "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n"

@@ -92,6 +92,7 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     counter.connect(&phone, |_| ());
+
     // The typed address is stored, and the commit after it fails.
     phone.run(
         "const begin = IDBDatabase.prototype.transaction; let left = 1;
@@ -246,6 +247,7 @@ fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere
     };
     phone.go(&counter.site.url);
     visit(&phone, "/first/restore");
+
     for (head, body) in [
         ("200 OK", "<html>".to_owned()),
         ("200 OK", holding(&vec![0; 20 << 20])),

@@ -50,6 +50,7 @@ fn both_logs_verify(counter: &Counter, phone: &Browser) {
         counter.shop.does(&format!("peers show {ANA}"))["state"],
         "paired"
     );
+
     jump(phone, "/settings/check");
     phone.awaits("main", "intact");
     assert_eq!(

@@ -164,6 +164,7 @@ fn the_list_begins_with_who_writes_most_and_who_is_no_longer_used() {
     let page = Http::entering(ana.does("open")["url"].as_str().unwrap())
         .get("/companies")
         .body;
+
     has(
         &page,
         &[

@@ -253,6 +253,7 @@ fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name
             .message
             .contains("You disconnected")
     );
+
     ana.does(&format!("companies remove {id}"));
     assert_eq!(
         ana.refused("rights request EDF rectify address --yes").code,
@@ -428,6 +429,7 @@ fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
         put(&world, "inbox", &mail),
         put(&world, "bank.csv", BANK)
     ));
+
     for who in ["Ondelle", "'Salle Ourcq'"] {
         assert_eq!(
             ana.does(&format!("companies show {who}"))["email"],

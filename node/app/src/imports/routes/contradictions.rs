@@ -42,6 +42,7 @@ pub async fn contradiction(
     if format == Format::AppleHealth || format.is_paper() {
         return Ok(None);
     }
+
     let count = records.len();
     let step = records.len().div_ceil(COMPARED_MAX).max(1);
     let sample =
@@ -50,6 +51,7 @@ pub async fn contradiction(
         one.replaced >= REPLACED_MIN && one.replaced * 2 > one.known && !STAMPS.contains(&name)
     };
     let found = compare(api, records, sample, is_most).await?;
+
     // An export names its records itself, so a stranger's could give a bill another bank account.
     if found.is_none() && format == Format::Allod {
         let kinds = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND];
@@ -100,6 +102,7 @@ async fn compare(
         }
         so_far = view.so_far;
     }
+
     let contradicted = all
         .into_iter()
         .filter(|(name, one)| is_contradicted(name.as_str(), one));

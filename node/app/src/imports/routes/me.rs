@@ -31,6 +31,7 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     {
         return Ok(place);
     }
+
     let cards = || {
         records
             .iter()
@@ -41,6 +42,7 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     if let [only] = all[..] {
         return Ok(only);
     }
+
     for things in IDENTIFYING {
         let mine: Vec<&Value> = known
             .iter()
@@ -52,6 +54,7 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
             })
             .map(|view| &view.value)
             .collect();
+
         let has_mine = |(_, item): &(usize, ImportItem)| {
             let said = |(name, value): &(FieldName, Value)| {
                 is_one_of(name.as_str(), things) && mine.contains(&value)
@@ -70,6 +73,7 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
             }
         }
     }
+
     Err(NodeRefusal::NoOwnCard {
         cards: all.len() as u64,
     }
@@ -132,6 +136,7 @@ mod tests {
             own_card(Format::VCard, &Records::from_iter([row, ana.clone()]), &[]).unwrap(),
             1
         );
+
         let both = Records::from_iter([other, ana]);
         assert_eq!(
             own_card(
@@ -142,6 +147,7 @@ mod tests {
             .unwrap(),
             1
         );
+
         let failure = own_card(Format::VCard, &both, &[known("name", "Ana")]).unwrap_err();
         assert_eq!(failure.id, "node-several-own-cards");
         let export = Records::from_iter([both.get(0), card("me", &[("name", "Ana")])]);

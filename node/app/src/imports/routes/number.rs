@@ -56,6 +56,7 @@ pub(super) fn columns(
             }
         }
     }
+
     (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty())
         .then_some(columns)
 }
@@ -83,12 +84,14 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
         .filter_map(|item| number_of(&item.fields))
         .collect();
     let customers = with_numbers(api, &numbers).await?;
+
     if numbers.is_empty() {
         return Err(NodeRefusal::ImportNoColumn {
             column: column.to_owned(),
         }
         .into());
     }
+
     let linked = customers.iter().flatten().count() as u64;
     let mut customers = customers.into_iter();
     records.edit(|_, item| {

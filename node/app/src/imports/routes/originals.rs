@@ -42,6 +42,7 @@ impl Writing {
             || files::fingerprint(bytes),
             |kept| kept.fingerprint.clone(),
         );
+
         if api
             .find(command::Get::new(
                 vec![Path::Record(paper::record_of(&fingerprint))],
@@ -58,6 +59,7 @@ impl Writing {
                 ..ImportedJson::default()
             });
         }
+
         let imported = self.write(api, format.as_str(), None, records).await?;
         // The person had removed it, or it is held back.
         if imported.new == 0 && kept.is_some() {

@@ -18,6 +18,7 @@ pub(super) async fn remember(
     if !is_answer && !table.remembered {
         return Ok(());
     }
+
     let home = api.home().to_owned();
     let map = if is_answer {
         TableMap::parse(&table.map).ok()

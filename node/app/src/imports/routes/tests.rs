@@ -27,6 +27,7 @@ fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
         .collect();
     let records = records.into_iter().collect();
     let mut rest = &order[..];
+
     // Only settled records can be written whole, so no page grows here.
     std::iter::from_fn(|| {
         (!rest.is_empty()).then(|| next_page(&records, &mut rest, Some(9)).items.len())

@@ -20,6 +20,7 @@ pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Reply<Vec<Ski
     if counts.is_empty() {
         return Ok(Vec::new());
     }
+
     let mut skipped = Vec::new();
     let words: Vec<String> = counts.keys().cloned().collect();
     for some in words.chunks(WORDS_PER_STEP) {
@@ -36,6 +37,7 @@ pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Reply<Vec<Ski
             });
         }
     }
+
     records.retain(|_, about| about.is_none_or(|name| counts.contains_key(name)));
     Ok(skipped)
 }

@@ -66,6 +66,7 @@ impl Writing {
             so_far: ImportSoFar::of(self.import),
             ..ImportedView::default()
         };
+
         if let Some(mine) = mine {
             self.send(
                 api,
@@ -78,6 +79,7 @@ impl Writing {
             )
             .await?;
         }
+
         let order = plan(api, &records, self.dry_run).await?;
         let mut rest = &order[..];
         let mut whole_max = None;
@@ -86,6 +88,7 @@ impl Writing {
             let were_whole = self.send(api, page, &mut all).await?;
             whole_max = were_whole.then_some(order.len() / IMPORT_STEPS_MIN);
         }
+
         let give_back = move || {
             drop((records, order));
             process::give_back_memory();
@@ -94,6 +97,7 @@ impl Writing {
         if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
             tokio::spawn(books::prepare(api.clone()));
         }
+
         let ImportCounts {
             records,
             new,
@@ -136,6 +140,7 @@ impl Writing {
             so_far: std::mem::take(&mut all.so_far),
             ..page
         };
+
         let cut_short = |failure: Failure| match failure.id {
             "disk-full" if all.counts.records > 0 => NodeRefusal::ImportCutShort {}.into(),
             _ => failure,
@@ -154,6 +159,7 @@ impl Writing {
                 .into_iter()
                 .take(BROUGHT_MAX - all.brought.len()),
         );
+
         hold_back(
             &mut all.held_back,
             &mut all.held_back_more,
@@ -194,6 +200,7 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>>
             .map(|index| (index, None))
             .collect());
     }
+
     let mut plan = Plan::new(dry_run);
     for start in (0..records.len()).step_by(TAGGED_MAX) {
         plan = api
@@ -203,6 +210,7 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>>
             ))
             .await?;
     }
+
     plan = blocking(move || Ok(plan.sorted())).await?;
     while !plan.is_ready() {
         plan = api.output(plan).await?;
@@ -235,6 +243,7 @@ pub(super) fn next_page(
         if !fits && !page.items.is_empty() {
             break;
         }
+
         page.items.push(item);
         page.settled.extend(*settled);
         *rest = later;

@@ -23,6 +23,7 @@ fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
         read(&mut boards, LIAR, page(&[one.clone(), one.clone()])),
         Ok(vec![])
     );
+
     let gone = || BoardPage {
         gone: vec![HEXLOWER.encode(one.id().as_bytes()); 2],
         ..page(&[])
@@ -39,6 +40,7 @@ fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
         assert_eq!(boards.whole(one.id()), Some(Whole::Here(one.clone())));
     }
     assert_eq!(boards.named(&one.id().long()[..7]).count(), 1);
+
     read(&mut boards, HONEST, gone()).unwrap();
     assert!(
         boards.wishes().is_empty()
@@ -63,6 +65,7 @@ fn only_open_wishes_of_the_board_and_our_areas_are_taken_and_under_their_own_ids
         with(&|need| need.says = "\u{1b}[2J".to_owned()),
         wish(2),
     ]);
+
     lies.items
         .iter_mut()
         .for_each(|item| item.id = HEXLOWER.encode(wish(3).id().as_bytes()));
@@ -137,6 +140,7 @@ fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
         .unwrap();
     }
     assert_eq!(boards.heard.keys.len(), KEYS_MAX);
+
     let pages = vec![(market(HONEST).url, "0".into())];
     assert_eq!(
         boards.whole(wish(PAGE_MAX).id()),
@@ -182,6 +186,7 @@ fn wish(number: usize) -> Wish {
         market: market(HONEST).url,
         name: BoxName([0; 16]),
     }];
+
     Wish {
         need,
         inbox: Inbox {

@@ -74,6 +74,7 @@ pub(super) fn find<'p>(
     let mut all: Vec<Paid<'p>> = positions.iter().map(paid).collect();
     let mut found = Vec::new();
     let mut rejected = 0;
+
     for last in (1..all.len()).rev() {
         if all[all.len() - 1].day - all[last].day > STARTS_DAYS || rejected > REJECTED_MAX {
             break;
@@ -81,6 +82,7 @@ pub(super) fn find<'p>(
         if all[last].is_taken || !(is_sure || may_be_contract(all[last].payment)) {
             continue;
         }
+
         let mut best: Option<(Vec<usize>, Series<'p>)> = None;
         for rhythm in Rhythm::FOLLOWED {
             let chain = follow(&all, last, rhythm);
@@ -94,11 +96,13 @@ pub(super) fn find<'p>(
                 rejected += 1;
             }
         }
+
         if let Some((chain, series)) = best {
             chain.iter().for_each(|at| all[*at].is_taken = true);
             found.push(series);
         }
     }
+
     if is_sure
         && !found
             .iter()
@@ -169,6 +173,7 @@ fn follow(all: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
             chain.reverse();
             return chain;
         };
+
         last_pause = if count > 1 {
             Some(chain.len())
         } else {
@@ -199,12 +204,14 @@ fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usi
     if former == amount {
         return Some(earlier);
     }
+
     let is_near = match (may_vary(later.payment), is_bill(later.payment)) {
         (true, _) => rhythm == Months(1) || is_within(former, amount, 200),
         (_, true) => is_within(former, amount, 60),
         // Among the purchases in a shop, some amount near the price is always found.
         _ => is_within(former, amount, 50) && (at - earlier == 1 || (paid.day - due).abs() <= 2),
     };
+
     // If the former price is still paid, it belongs to another contract.
     (is_near && !around(later.day).any(|(_, beside)| beside.payment.amount == former))
         .then_some(earlier)
@@ -239,10 +246,12 @@ impl<'p> Series<'p> {
             (month + 1..month + count).for_each(|missed| left_out[missed % 12] += 1);
             month += count;
         }
+
         let is_pause = |at: &usize| {
             let times = (*at..=month).step_by(12).count();
             left_out[*at] == times && times >= if is_bill(self.last()) { 1 } else { 2 }
         };
+
         // Months are counted back from the last payment, as the next one is counted on from it.
         let month_of = |at: usize| {
             self.rhythm
@@ -279,6 +288,7 @@ impl<'p> Series<'p> {
             0
         };
         let mut pairs = self.amounts().tuple_windows();
+
         match self.rhythm {
             Months(12) if is_bill(last) || last.category == SERVICES => {
                 pairs.all(|(a, b)| is_within(a, b, 25))
@@ -288,6 +298,7 @@ impl<'p> Series<'p> {
                     .filter(|(one, other)| !is_within(*one, *other, wavers))
                     .count();
                 let yearly = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
+
                 // Two equal purchases in a row are chance, and three are not.
                 let most = if is_bill(last) {
                     (length - 1) / 2
@@ -316,6 +327,7 @@ impl<'p> Series<'p> {
             Months(6) => 3,
             _ => 3 + usize::from(!is_steady),
         };
+
         let keeps_day = match self.rhythm {
             Months(_) if is_ordered(last) && is_steady => true,
             Months(_) if is_bill => spread <= 2 * self.rhythm.slack(),
@@ -328,9 +340,11 @@ impl<'p> Series<'p> {
             Weeks(_) if !is_bill => spread < BOOKING_DAYS - 1,
             _ => spread <= BOOKING_DAYS,
         };
+
         if length < length_min || !keeps_day || 4 * length as i64 <= 3 * slots {
             return false;
         }
+
         let first = chain[0];
         let end = chain[length - 1];
         let others =
@@ -345,6 +359,7 @@ impl<'p> Series<'p> {
                 && matches!(self.rhythm, Months(_))
                 && others.count() <= others_max;
         }
+
         // Some among many payments of one amount always keep a rhythm. Two lines of one supplier
         // may cost the same.
         let is_alike = |at: &usize| self.amounts().contains(&all[*at].payment.amount);
@@ -432,6 +447,7 @@ impl<'p> Series<'p> {
             .chunk_by(|a, b| a.amount == b.amount)
             .collect();
         let amount = |run: &[&Payment]| run[0].amount;
+
         // A supplier settles the year with one payment that is far from the monthly price.
         if let [.., steady, odd] = runs[..]
             && (steady.len() > 2 && odd.len() == 1 && !is_within(amount(steady), amount(odd), 60))
@@ -441,6 +457,7 @@ impl<'p> Series<'p> {
         let Some((now, earlier)) = runs.split_last() else {
             return (self.last().amount, None);
         };
+
         let is_slow = self.rhythm.per_year() <= 2 && !may_vary(self.last());
         let is_steady = self.is_steady();
         let former = match earlier {
@@ -452,10 +469,12 @@ impl<'p> Series<'p> {
             [.., former, _] if former.len() > 2 && now.len() > 1 => Some(former),
             _ => None,
         };
+
         // A bill that often differs has no new price until it has been paid twice.
         if !is_steady && now.len() < 2 {
             return (amount(now), None);
         }
+
         let former = former.map(|run| amount(run));
         (
             amount(now),

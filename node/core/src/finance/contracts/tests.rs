@@ -73,6 +73,7 @@ impl Payee {
             ..payment(date("26-12-31"), 1, Card, "other")
         });
         all.sort_by_key(|payment| payment.day);
+
         let text = |one: &Contract| {
             let rise = one
                 .rise
@@ -116,6 +117,7 @@ fn a_supplier_that_is_paid_ten_or_eleven_times_a_year_has_a_contract_and_a_rise(
         });
         assert_eq!(eleven.contracts(None), "11 x 79.00 after 68.00", "{free}");
     }
+
     let ten = |month| price(month) * i64::from(!matches!(month % 12, 1 | 2));
     Payee::new(DirectDebit, "taxes")
         .pays("25-01-01", Months(1), ten)
@@ -188,6 +190,7 @@ fn habits_are_no_contracts() {
     Payee::new(Transfer, "transfers")
         .pays("25-05-20", Months(12), |_| 5_000)
         .has("");
+
     for seed in 0..40 {
         let visits = |means, gaps, cents: fn(i64) -> i64| {
             assert_eq!(

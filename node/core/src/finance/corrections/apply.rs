@@ -74,6 +74,7 @@ impl Corrections {
         if self.all.is_empty() {
             return;
         }
+
         let mut guessed: HashMap<&str, Guessed> = HashMap::new();
         for Movement {
             payment, is_credit, ..
@@ -89,6 +90,7 @@ impl Corrections {
                 *counts.entry(payment.category).or_default() += 1;
             }
         }
+
         let mut guessed: Vec<Guessed> = guessed.into_values().collect();
         guessed.sort_by(|(one, _), (other, _)| one.key.cmp(&other.key));
         self.adopt(&guessed);
@@ -105,6 +107,7 @@ impl Corrections {
                 one.has_own_category = true;
                 one.is_said_refund = one.is_credit && ![OWN, INCOME].contains(category);
             }
+
             let Some(effect) = payment
                 .payee
                 .as_ref()
@@ -115,6 +118,7 @@ impl Corrections {
             if effect.payee.is_some() {
                 payment.payee.clone_from(&effect.payee);
             }
+
             match (effect.category, effect.likely) {
                 _ if !payment.is_guessed => {}
                 (Some(category), _) => (payment.category, payment.is_guessed) = (category, false),
@@ -155,6 +159,7 @@ impl Corrections {
                 );
             }
         }
+
         for (place, mut members) in members {
             let said = &self.companies[place];
             members.sort_by_cached_key(|(payee, _)| {
@@ -171,6 +176,7 @@ impl Corrections {
                 })
             };
             let payee = said.shown().map(renamed);
+
             // What is merged into a known shop, or renamed to one, is most likely of that shop's
             // category.
             let commonest = |(_, counts): &&Guessed| {
@@ -185,6 +191,7 @@ impl Corrections {
                     .find_map(commonest)
                     .or_else(|| brands::find(name, None)?.category)
             });
+
             for (member, _) in members {
                 let likely = likely.or_else(|| effects.get(member.key.as_str())?.likely);
                 effects.insert(
@@ -269,6 +276,7 @@ impl Corrections {
                         (one.price - price).abs()
                     }
                 };
+
                 let its_own = contracts
                     .iter()
                     .enumerate()

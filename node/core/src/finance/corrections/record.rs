@@ -84,6 +84,7 @@ impl Correction {
         if row.is_given() {
             return None;
         }
+
         let list = |field| serde_json::from_str::<Vec<String>>(row.text(field)).ok();
         let (mark, ids) = MARKS
             .into_iter()
@@ -93,6 +94,7 @@ impl Correction {
                 .filter(|text| !text.is_empty())
                 .map(str::to_owned)
         };
+
         let change = match mark {
             MERGED => Change::Merge(list("parts").filter(|parts| !parts.is_empty())?),
             REMOVED => Change::NoCompany,
@@ -109,6 +111,7 @@ impl Correction {
             }
             _ => some("renamed").map_or(Change::Leave, Change::Rename),
         };
+
         let (mut peers, keys): (Vec<String>, _) =
             ids.into_iter().partition(|id| id.starts_with("c-"));
         peers.extend(list("relationships").unwrap_or_default());
@@ -160,6 +163,7 @@ impl Correction {
         if !self.peers.is_empty() {
             fields.push(("relationships", list(&self.peers)));
         }
+
         fields.extend(self.at.map(|at| ("at", Value::text(known_time(at)))));
         fields
     }

@@ -19,6 +19,7 @@ fn row(id: &str, cells: impl IntoIterator<Item = (impl Into<String>, String)>) -
             text: typed.unwrap_or(&text).to_owned(),
         }
     };
+
     let cells = cells
         .into_iter()
         .map(|(field, text)| cell((field.into(), text)))
@@ -124,6 +125,7 @@ fn a_payments_own_category_wins_over_its_payees_and_that_over_the_banks() {
         lines,
         &in_order(&[single, said(&["Zorval"], Change::Category("leisure"))]),
     );
+
     let expected = [
         "leisure 10",
         "leisure 20",
@@ -170,11 +172,13 @@ fn one_credit_can_be_made_a_refund_or_income() {
         spending(&books(lines, &[])),
         ["Zorval other? 60", "Zorval other? -10"]
     );
+
     let changes = [("0", INCOME), ("1", INCOME), ("2", "health")];
     let changes =
         changes.map(|(id, category)| said(&["Zorval"], Change::Payment(id.into(), category)));
     let books = books(lines, &in_order(&changes));
     assert_eq!(spending(&books), ["Zorval other? 60", "Quinel health -25"]);
+
     let income: Vec<_> = books
         .income
         .iter()
@@ -197,6 +201,7 @@ fn an_own_account_is_neither_spending_nor_income_and_a_category_brings_a_guessed
         ),
         (1, 1, 1)
     );
+
     let corrections = [
         said(&["Quinel"], Change::Category(OWN)),
         said(&["Camille Roussel"], Change::Category("home")),
@@ -275,6 +280,7 @@ fn one_of_two_contracts_can_be_denied() {
             .collect::<Vec<_>>()
             .join(" ")
     };
+
     let changes = [
         None,
         Some(Change::NoContractAt(Decimal::new(85, 1))),
@@ -298,6 +304,7 @@ fn the_corrections_of_an_older_allod_find_payees_whose_names_have_become_shorter
         .iter()
         .filter_map(|paid| paid.payee.as_deref())
         .collect();
+
     let is_removed = |payee| {
         books
             .corrections

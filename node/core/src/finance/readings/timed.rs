@@ -61,6 +61,7 @@ pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone)
                     kwh: total,
                 });
             }
+
             let readings = intervals.into_iter().map(|(start_s, end_s, kwh)| Reading {
                 start_s,
                 end_s,
@@ -69,6 +70,7 @@ pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone)
             timed.entry(meter).or_default().extend(readings);
         }
     }
+
     for mut readings in timed.into_values() {
         // Two files may put the same half hour on different days.
         readings.sort_by_key(|reading| (reading.start_s, -reading.end_s));
@@ -76,6 +78,7 @@ pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone)
         give_ends(&mut readings);
         all.append(&mut readings);
     }
+
     all.sort_by_key(|reading| reading.start_s);
     all
 }

@@ -21,6 +21,7 @@ fn books() -> Books {
         (28, "-3.33", "EUR", "CB MONOPRIX"),
     ];
     let mut records = Vec::new();
+
     for (year, month) in (1..=12)
         .map(|month| (2023, month))
         .chain([(2024, 1), (2024, 2)])
@@ -103,6 +104,7 @@ fn refunds_are_negative_currencies_stay_apart_and_pages_miss_nothing() {
         Vec::from_iter(totals.iter().map(said)),
         ["55.63 EUR 4+1", "7.05 GBP 1+0"]
     );
+
     let paged = (0..4)
         .flat_map(|page| books.lines(&filter, page * 2, 2))
         .map(|line| line.amount.to_string());

@@ -64,12 +64,14 @@ fn failure(
             Verdict::TooLow,
         )?;
     }
+
     if let Some(max) = criterion.max {
         unless(
             number(value, currency)? <= max.millionths().ok_or(Verdict::Unknown)?,
             Verdict::TooHigh,
         )?;
     }
+
     let is_same = match (value, &criterion.is) {
         (_, None) => true,
         (Scalar::Boolean(value), Some(Scalar::Boolean(wanted))) => value == wanted,

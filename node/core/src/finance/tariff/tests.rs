@@ -74,11 +74,13 @@ fn naive(price: &Price, readings: &[Reading]) -> String {
             else {
                 unreachable!()
             };
+
             let from = i32::from(from_minute);
             let to = i32::from(to_minute);
             (minute - from).rem_euclid(1_440) <= (to - from - 1).rem_euclid(1_440)
                 && (rate.days >> (at.weekday().to_monday_one_offset() - 1)) & 1 == 1
         };
+
         sum += reading.kwh
             * number(
                 price
@@ -88,6 +90,7 @@ fn naive(price: &Price, readings: &[Reading]) -> String {
                     .map_or(price.kwh.unwrap(), |rate| rate.kwh),
             );
     }
+
     format!(
         "{:.2} EUR",
         sum.round_dp_with_strategy(2, RoundingStrategy::MidpointAwayFromZero)
@@ -105,6 +108,7 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
             .wrapping_add(1_442_695_040_888_963_407);
         (seed >> 33) % end
     };
+
     for zone in [
         "Europe/Paris",
         "Australia/Lord_Howe",
@@ -129,6 +133,7 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
                 kwh,
             });
         }
+
         let cost = cost(&tariff, &year, &[]).unwrap();
         assert_eq!(
             cost.total.to_string(),
@@ -163,9 +168,11 @@ fn fewer_days_are_scaled_up_and_daily_readings_are_spread() {
         told(&readings(365, 86_400, |_| 24_000)),
         (222_240, None, true)
     );
+
     let mut with_gap = readings(20, 86_400, |_| 24_000);
     with_gap.drain(5..10);
     assert_eq!(told(&with_gap), (222_240, Some(15), true));
+
     let half = Year::of(&with_gap, &paris());
     assert!(half.months()[0].is_partial());
     assert_eq!(
@@ -182,16 +189,19 @@ fn no_price_is_guessed() {
     let hours = HourRange::parse_all("01:30-07:30,12:30-14:30").unwrap();
     assert_eq!(cost(&meter, &year, &hours).unwrap().total.cents, 222_240);
     assert_eq!(cost(&meter, &year, &[]), Err(Unpriced::NoOffPeak));
+
     let no_readings = Year::of(&[], &TimeZone::UTC);
     assert_eq!(
         cost(&meter, &no_readings, &hours),
         Err(Unpriced::NoReadings)
     );
+
     let mars = Price {
         zone: "Mars/Olympus".into(),
         ..night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"}))
     };
     assert_eq!(cost(&mars, &year, &hours), Err(Unpriced::UnknownZone));
+
     let fixed = cost(
         &price(json!({"once": "0.005", "monthly": "10"})),
         &no_readings,
@@ -199,6 +209,7 @@ fn no_price_is_guessed() {
     )
     .unwrap();
     assert_eq!((fixed.total.cents, fixed.is_estimated()), (12_001, false));
+
     let huge = Year::of(&readings(48, 1_800, |_| i64::MAX), &paris());
     assert_eq!(
         cost(&price(json!({"kwh": "999999999"})), &huge, &[]),
@@ -220,6 +231,7 @@ fn a_sellers_zone_moves_no_hours_unseen() {
         cost(&moved(&meter, "Asia/Tokyo"), &year, &hours),
         cost(&stated, &year, &[])
     );
+
     for (zone, is_named) in [
         ("Europe/Paris", false),
         ("europe/madrid", false),
@@ -230,6 +242,7 @@ fn a_sellers_zone_moves_no_hours_unseen() {
             is_named.then_some(zone)
         );
     }
+
     let both = Price {
         rates: [meter.rates, stated.rates.clone()].concat(),
         ..stated
@@ -268,6 +281,7 @@ fn a_criterion_says_why_it_fails() {
         (ComputedAnswer::IncomeMonthly, text("2000 CHF")),
         (ComputedAnswer::NightShare, None),
     ];
+
     for (answer, min, max, is, expected) in [
         ("energy/yearly", "3000", "3000", None, Verdict::Met),
         ("energy/yearly", "3000.5", "", None, Verdict::TooLow),

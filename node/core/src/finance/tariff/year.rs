@@ -82,9 +82,11 @@ impl Year {
             clocks: Mutex::default(),
             by_clock: Mutex::default(),
         };
+
         let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else {
             return year;
         };
+
         let mut reached_s = end
             .saturating_sub(Span::new().days(365))
             .timestamp()
@@ -122,6 +124,7 @@ impl Year {
             });
             self.daily.push([0; 7]);
         }
+
         let month = self.months.len() - 1;
         self.months[month].covered_s += new_s;
         if reading.is_daily() {
@@ -222,6 +225,7 @@ impl Year {
         if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }
+
         let buckets = Arc::new(Buckets::of(
             self,
             &zone.map_or_else(|| Some(self.zone.clone()), time_text::zone)?,
@@ -289,6 +293,7 @@ impl Buckets {
                 Err(at) => starts.insert(at, (minute, *energy)),
             }
         }
+
         for day in months.iter_mut().flatten() {
             let mut sum = 0;
             for (_, energy) in &mut day.running {

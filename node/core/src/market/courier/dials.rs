@@ -67,6 +67,7 @@ impl Dials {
         };
         let begins = if is_dialling { now + HEAD_START } else { now };
         let attempts = routes.into_iter().map(attempt);
+
         self.0.insert(
             id,
             Dial {
@@ -84,6 +85,7 @@ impl Dials {
             self.0.remove(&id);
             return;
         }
+
         let dial = self.0.entry(id).or_insert(Dial {
             begins: now,
             attempts: Vec::new(),
@@ -130,6 +132,7 @@ impl Dials {
             attempt.retries += 1;
             attempt.post_at.is_some()
         };
+
         self.0.values_mut().for_each(|dial| {
             dial.attempts
                 .retain_mut(|one| one.end != end || goes_on(one))
@@ -176,6 +179,7 @@ impl Dials {
             if out.is_due(dial.begins + DIAL_TIMEOUT, now) {
                 dial.attempts.clear();
             }
+
             for Attempt {
                 route,
                 way,

@@ -105,6 +105,7 @@ impl BoxLink {
         {
             return false;
         }
+
         self.last_outgoing = number;
         self.used = now;
         let arrives = now + time_to_carry(body.len());
@@ -150,6 +151,7 @@ impl BoxLink {
             }
             _ => {}
         }
+
         self.silent_until = if self.is_caller {
             now + PING_AFTER
         } else {
@@ -191,6 +193,7 @@ impl BoxLink {
         if !self.seen.is_new(number) {
             return;
         }
+
         let is_stranger = self.stage != Stage::Proven;
         if is_stranger && !self.allowance.take(now) || self.queue.len() >= QUEUED_MAX {
             return self.close(out);
@@ -198,6 +201,7 @@ impl BoxLink {
         if self.incoming.len() >= WINDOW || is_stranger && bytes.len() > room {
             return self.queue.push_back((Part::Refuse(number), Vec::new()));
         }
+
         let exchange = Exchange(THROUGH_MARKET | out.number());
         self.incoming.insert(
             exchange,
@@ -208,6 +212,7 @@ impl BoxLink {
             },
         );
         self.used = now;
+
         out.events.push_back(Event::Request {
             link: self.number,
             exchange,
@@ -270,6 +275,7 @@ impl BoxLink {
             Stage::Stranger | Stage::Proven => self.watch(now, out),
             Stage::Offered(_) | Stage::Down => {}
         }
+
         if !self.is_posting
             && let Some((part, body)) = self.queue.pop_front()
         {
@@ -323,6 +329,7 @@ impl Seen {
             self.bits = shifted(self.bits, number - self.highest);
             self.highest = number;
         }
+
         let bit = shifted(1, self.highest - number);
         let is_new = bit & !self.bits != 0;
         self.bits |= bit;

@@ -76,6 +76,7 @@ impl Links {
         let Some(number) = self.0.values().find(is_its).map(|link| link.number) else {
             return Some(frame);
         };
+
         let held: usize = self
             .0
             .values()
@@ -107,6 +108,7 @@ impl Links {
         {
             return true;
         }
+
         let per_box = if serves == Serves::Counter {
             STRANGERS_PER_COUNTER
         } else {
@@ -120,6 +122,7 @@ impl Links {
                 out,
             )
             && self.has_room();
+
         if has_room {
             let link = BoxLink::new(way.clone(), ends, Stage::Offered(serves), now, out);
             link.post_aside(Part::Opened, out);
@@ -144,6 +147,7 @@ impl Links {
         if strangers().count() < most {
             return true;
         }
+
         let offer = strangers().find(|link| matches!(link.stage, Stage::Offered(_)));
         let oldest =
             offer.or_else(|| strangers().find(|link| now >= link.since + STRANGER_SEAT_KEPT));
@@ -153,6 +157,7 @@ impl Links {
         else {
             return false;
         };
+
         link.cut(out);
         true
     }

@@ -153,6 +153,7 @@ impl Office {
                     for older in Vec::from_iter(self.uploads.extract_if(.., is_replaced)) {
                         self.kept(older.outbound_id, false);
                     }
+
                     self.uploads.push(Upload {
                         outbound_id,
                         market: market.clone(),
@@ -273,6 +274,7 @@ impl Office {
                 let Ok(frame) = Frame::read(&bytes) else {
                     return;
                 };
+
                 let way = Way {
                     market: place.access.clone(),
                     own,
@@ -291,6 +293,7 @@ impl Office {
         if frame.part == Part::Close {
             return self.dials.refused(way, frame.to);
         }
+
         if frame.part == Part::Opened
             && self.links.has_room()
             && let Some(outbound_id) = self.dials.answered(way, frame.to)
@@ -309,6 +312,7 @@ impl Office {
             self.links.0.insert(link.number, link);
             return;
         }
+
         let mailbox = self
             .places
             .get_mut(&way.market.url)
@@ -323,6 +327,7 @@ impl Office {
         if !bucket.is_some_and(|bucket| bucket.take(now)) {
             return;
         }
+
         let ends = [self.fresh_end(), frame.from];
         let called = if frame.part == Part::Open {
             serves
@@ -354,6 +359,7 @@ impl Office {
             way.market = place.access.clone();
             place.lend(&route.reply, now)
         });
+
         // A link that ends frees its box, and a box that goes ends its links.
         links.0.retain(|_, link| link.advance(now, out));
         let ways = links.0.values().map(|link| &link.way).chain(dials.ways());
@@ -368,6 +374,7 @@ impl Office {
                 place.read(now, out);
             }
         }
+
         links.0.retain(|_, link| link.advance(now, out));
         places.retain(|_, place| !place.boxes.is_empty());
         // A failed dial lets the engine serve lent values, which a kept post may have taken back.

@@ -176,6 +176,7 @@ impl Place {
             .boxes
             .values_mut()
             .filter(|mailbox| mailbox.state == State::Missing && mailbox.closes.is_none());
+
         // A market opens only so many a day. A company's counter must not wait behind all its
         // customers' boxes.
         for mailbox in
@@ -234,11 +235,13 @@ impl Place {
         if unknown.is_empty() && there == 0 || !out.is_due(self.read_at, now) {
             return;
         }
+
         if !self.pace.take(now) {
             self.read_at = now + Duration::from_secs(1) / READS_RATE.per_second;
             out.is_due(self.read_at, now);
             return;
         }
+
         self.start_reads(&unknown, false, now, out);
         let has_room = |read: &Read| read.waits && read.boxes + there <= BOXES_PER_READ_MAX;
         if let Some((&joined, _)) = self
@@ -266,6 +269,7 @@ impl Place {
         let Some(read) = self.reads.remove(&number) else {
             return Ok(Vec::new());
         };
+
         let pages = mail.map(|mail| {
             let missing: HashSet<_> = mail
                 .missing
@@ -276,6 +280,7 @@ impl Place {
             (missing, mail.boxes)
         });
         let mut asked = HashSet::new();
+
         for (name, mailbox) in self
             .boxes
             .iter_mut()
@@ -300,13 +305,16 @@ impl Place {
             }
             asked.insert(*name);
         }
+
         let Ok((missing, pages)) = pages else {
             return self.failed(now).map(|()| Vec::new());
         };
+
         self.failures = 0;
         if read.waits && missing.is_empty() && pages.is_empty() {
             self.read_at = read.began + PAUSE_MIN;
         }
+
         let pages = pages.into_iter().filter_map(|page| {
             let name = from_hex(&page.name)
                 .map(BoxName)
@@ -371,6 +379,7 @@ impl Place {
                     boxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
                 }
             }
+
             self.reads.insert(
                 number,
                 Read {
@@ -380,6 +389,7 @@ impl Place {
                 },
             );
             let wait = Duration::from_secs(if waits { WAIT_MAX_S } else { 0 });
+
             out.calls.push((
                 self.access.clone(),
                 Call::Read {

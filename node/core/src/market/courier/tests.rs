@@ -44,6 +44,7 @@ fn a_request_and_its_answer_cross_once_although_the_market_repeats_every_frame()
     let [Event::Request { exchange, .. }] = world.events(BO)[..] else {
         panic!()
     };
+
     world.command(
         BO,
         LinkCommand::Answer {
@@ -98,6 +99,7 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
         );
         world.pass(HEAD_START / 2);
         assert_eq!(world.calls[ANA], 0);
+
         if is_up || fails_early {
             world.order(
                 ANA,
@@ -107,6 +109,7 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
                 },
             );
         }
+
         if !fails_early {
             world.pass(HEAD_START);
         }
@@ -134,6 +137,7 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
         panic!()
     };
+
     world.command(ANA, LinkCommand::Close { link });
     assert_eq!(world.boxes.len(), 1);
 }
@@ -152,6 +156,7 @@ fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
     );
     world.errand(ANA, Errand::Close(own_box("one", ANA, PEER)));
     assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
+
     let calls = world.calls[ANA];
     world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
     world.pass(DIAL_TIMEOUT);
@@ -171,6 +176,7 @@ fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
     };
     world.errand(ANA, dial());
     assert!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]));
+
     world.kill("two");
     assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }]));
     world.errand(ANA, dial());
@@ -189,6 +195,7 @@ fn an_idle_link_is_cheap_and_a_peer_that_vanished_is_noticed() {
         "{}",
         world.posted_bytes
     );
+
     world.restart(BO);
     world.request(ANA, link, 2);
     world.pass(DOUBT_AFTER + PING_TIMEOUT);
@@ -216,6 +223,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
     let reply = own_box("one", ANA, PEER).secret.name();
     world.boxes.insert((access("one").url, reply), Vec::new());
+
     // Frames for links that never were use up none of the answers to calls.
     let stray = Frame {
         to: LinkEnd([9; 16]),
@@ -230,6 +238,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
         .insert((access("one").url, reply), Vec::new())
         .unwrap();
     assert_eq!(answers.len(), super::limits::STRAYS_RATE.burst as usize);
+
     for number in 1..=300_u128 {
         let open = Frame {
             to: LinkEnd::NONE,
@@ -240,6 +249,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
         };
         world.put("one", BO, Post::Frame(open.encode()).encode());
         let opened = world.last_frame("one", ANA);
+
         if (opened.part, opened.to) == (Part::Opened, open.from) {
             world.put(
                 "one",
@@ -261,6 +271,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
         world.boxes[&(access("one").url, reply)].len(),
         CALLS_RATE.burst as usize
     );
+
     world.pass(super::limits::STRANGER_IDLE);
     assert_eq!(
         world
@@ -284,9 +295,11 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
             boxes: vec![route("one")],
         },
     );
+
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
         panic!()
     };
+
     let mut send = |number, bytes| {
         let outbound_id = OutboundId(number);
         let channel = Channel::Session;
@@ -319,6 +332,7 @@ fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
             vec![kept(1)],
         );
     }
+
     world.offices[BO].order(
         Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))),
         world.now,
@@ -390,6 +404,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
             post: kept(1),
         },
     );
+
     world.errand(
         ANA,
         Errand::Keep {
@@ -436,6 +451,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         }
         .encode()
     };
+
     let sent = |office: &mut Office| -> Vec<Vec<u8>> {
         let posts = office.out.calls.drain(..);
         posts
@@ -448,6 +464,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
             })
             .collect()
     };
+
     for number in 1..=3 {
         let outbound_id = OutboundId(number.into());
         let boxes = vec![(slow.clone(), to)];
@@ -461,6 +478,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         );
     }
     assert_eq!(sent(&mut office), [kept(1)]);
+
     office.outcome(
         &slow.url,
         Outcome::Posted {
@@ -470,6 +488,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         now,
     );
     assert_eq!(sent(&mut office), [kept(3)]);
+
     let recall = Post::Kept {
         slot: [77; 16],
         sealed: vec![1],
@@ -485,6 +504,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
             now,
         );
     }
+
     office.outcome(
         &slow.url,
         Outcome::Posted {

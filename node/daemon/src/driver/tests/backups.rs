@@ -22,6 +22,7 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
     for _ in 0..ROWS {
         rig.engine.run(set()).await.unwrap();
     }
+
     rig.store.scans.lock().unwrap().clear();
     let (told, made) = oneshot::channel();
     let settings = Settings::new("node".to_owned(), "alice".to_owned(), KindWord::Person, 0);
@@ -57,6 +58,7 @@ async fn a_change_does_not_wait_for_a_backup_and_is_not_in_it() {
         Some(&(ROWS as usize + 1)),
         "it was committed meanwhile"
     );
+
     let mut backup = ClosedBackup::read(made.unwrap().file)
         .unwrap()
         .open(&phrase)

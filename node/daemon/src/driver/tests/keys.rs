@@ -8,6 +8,7 @@ async fn an_engine_that_runs_is_not_replaced_by_another_unlocking() {
     rig.engine.run(set()).await.unwrap();
     rig.script.seen();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
+
     // A second engine would have been told where the node listens, and would number its writes
     // anew.
     assert!(rig.script.seen().is_empty());
@@ -28,10 +29,12 @@ async fn an_engine_hears_of_addresses_that_came_while_the_node_was_locked() {
         })
         .await
         .unwrap();
+
     // Callers and the network take turns.
     for _ in 0..2 {
         rig.engine.store().await.unwrap();
     }
+
     rig.script.seen();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     assert_eq!(
@@ -134,14 +137,17 @@ async fn what_an_outbound_call_of_a_former_engine_brings_is_dropped() {
     else {
         panic!("a dial")
     };
+
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     rig.engine.run(command::Sync { peer: None }).await.unwrap();
     assert_eq!(rig.command().await, "subscribe []");
+
     let NetworkCommand::Dial { outbound_id, .. } = rig.commands.recv().await.unwrap() else {
         panic!("a dial")
     };
     assert_ne!(outbound_id, former);
+
     rig.script.seen();
     for outbound_id in [former, outbound_id, OutboundId(5)] {
         rig.events
@@ -152,6 +158,7 @@ async fn what_an_outbound_call_of_a_former_engine_brings_is_dropped() {
             .await
             .unwrap();
     }
+
     rig.engine.run(command::Status {}).await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
     let answered: Vec<_> = rig
@@ -172,6 +179,7 @@ async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
         .map(allod_protocol::model::path::Path::Field)
         .unwrap();
     rig.engine.run(command::Remove { path }).await.unwrap();
+
     // The reply goes out before the vault is replaced, so wait for the next answer.
     rig.engine.run(command::Status {}).await.unwrap();
     assert!(rig.script.seen().contains(&"VaultReplaced".to_owned()));
@@ -199,6 +207,7 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
             .id,
         "node-outcome-unknown"
     );
+
     let seen = rig.script.seen();
     assert!(
         !seen.contains(&"VaultReplaced".to_owned()),
@@ -239,6 +248,7 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
             .map(allod_protocol::model::path::Path::Field)
             .unwrap()
     };
+
     let asked: Vec<_> = [
         command::Status {}.erase(),
         command::Remove { path: path() }.erase(),

@@ -32,6 +32,7 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
             name_bytes,
             extra_bytes,
         ] = [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
+
         let name = String::from_utf8_lossy(&take(zip, name_bytes)?)
             .chars()
             .take(256)
@@ -45,6 +46,7 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
         io::copy(&mut entry, &mut io::sink())?;
         let sum = entry.crc().sum();
         drop(entry);
+
         if flags & SIZES_FOLLOW != 0 {
             let first = take(zip, 4)?;
             crc = number(&if first == b"PK\x07\x08" {
@@ -54,9 +56,11 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
             });
             take(zip, 8)?;
         }
+
         if crc != u64::from(sum) {
             return Err(io::ErrorKind::InvalidData.into());
         }
+
         signature = take(zip, 4)?;
         // The sizes were those of ZIP64, which are twice as long.
         if flags & SIZES_FOLLOW != 0 && signature != ZIP_ENTRY && signature != b"PK\x01\x02" {
@@ -66,6 +70,7 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
             found(member)?;
         }
     }
+
     if signature == b"PK\x01\x02" {
         Ok(())
     } else {

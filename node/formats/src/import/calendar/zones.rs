@@ -70,6 +70,7 @@ impl Zones {
                 .filter(|at| time.duration_since(*at) >= skipped);
             changes.extend(past.map(|at| (at, to)));
         }
+
         let before_all = || parts.iter().min_by_key(|part| part.start)?.from;
         changes
             .into_iter()
@@ -100,6 +101,7 @@ impl Observance {
         if self.rule.is_empty() {
             return Some(changes);
         }
+
         let rule: HashMap<&str, &str> = self
             .rule
             .split(';')
@@ -115,9 +117,11 @@ impl Observance {
                 "BYMONTH" | "BYDAY" | "BYMONTHDAY" | "UNTIL" | "COUNT" | "WKST"
             ),
         };
+
         if !rule.iter().all(is_known) {
             return None;
         }
+
         let until = match (rule.get("UNTIL"), rule.get("COUNT")) {
             // It is in UTC, so the last change may be up to a day later on the local clock.
             (Some(until), _) => local(until)?.saturating_add(SignedDuration::from_hours(24)),
@@ -130,6 +134,7 @@ impl Observance {
             _ => DateTime::MAX,
         };
         let last = year.min(until.year());
+
         for year in [last.saturating_sub(1), last] {
             let at = day_in(year, &rule, start.date())?.to_datetime(start.time());
             if (start..=until).contains(&at) {
@@ -159,6 +164,7 @@ fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
         )
         .ok()
     };
+
     let mut days = rule
         .get("BYMONTHDAY")
         .into_iter()
@@ -167,6 +173,7 @@ fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
     let Some(by_day) = rule.get("BYDAY") else {
         return days.next().unwrap_or_else(|| of_month(start.day()));
     };
+
     let (nth, weekday) = (0..)
         .zip(WEEKDAYS)
         .find_map(|(at, name)| Some((by_day.strip_suffix(name)?, at)))?;

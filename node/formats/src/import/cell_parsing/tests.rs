@@ -121,6 +121,7 @@ fn a_month_may_have_a_name_in_any_common_language() {
             .to_string(),
         "2024-08-01"
     );
+
     for text in ["5 Bahn 2021", "March 2021", "31 Feb 2021", "5 Mar 21 7"] {
         assert_eq!(Days::default().date(text, None), None, "{text}");
     }
@@ -164,6 +165,7 @@ fn a_day_that_can_be_read_in_two_ways_is_none() {
             .to_string(),
         "2018-02-22"
     );
+
     for text in ["", "2026-02-30", "1.2", "1.2.3.4", "a.b.c", "2026-1-1-1"] {
         assert_eq!(days(&[text]), [None], "{text}");
     }

@@ -30,12 +30,14 @@ impl Table<'_> {
         if self.is_header_again(cells) {
             return Some(Reason::HeaderAgain {});
         }
+
         if filled(cells) > columns.len() {
             return Some(Reason::OtherWidth {
                 cells: filled(cells) as u64,
                 columns: columns.len() as u64,
             });
         }
+
         let states = || self.states.iter().filter_map(|state| cells.get(*state));
         if states().any(|cell| WORDS.cells.is_undone(cell)) {
             return Some(Reason::Undone {});
@@ -43,6 +45,7 @@ impl Table<'_> {
         if states().any(|cell| WORDS.cells.is_memo(cell)) {
             return Some(Reason::Remark {});
         }
+
         let is_pending = states().any(|cell| WORDS.cells.is_pending(cell));
         if is_pending
             && self
@@ -52,6 +55,7 @@ impl Table<'_> {
         {
             return Some(Reason::Pending {});
         }
+
         let when = self.when?;
         let amounts = self.money.as_ref().map(|money| money.cells(cells).count());
         if day.is_some() {
@@ -68,6 +72,7 @@ impl Table<'_> {
                 _ => None,
             };
         }
+
         let date = cells.get(when).unwrap_or_default();
         if amounts.is_some() && WORDS.cells.is_pending(date) {
             return Some(Reason::Pending {});
@@ -75,6 +80,7 @@ impl Table<'_> {
         if WORDS.cells.begins_total(first) {
             return Some(Reason::Total {});
         }
+
         let has_number = columns
             .iter()
             .zip(cells)
@@ -82,6 +88,7 @@ impl Table<'_> {
         if is_first && !has_number && !cells.iter().any(is_value) {
             return Some(Reason::Units {});
         }
+
         match amounts {
             Some(0) => Some(Reason::NoDay {}),
             Some(_) if self.texts(cells).next().is_none() => Some(Reason::Total {}),

@@ -47,15 +47,18 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
             not_rising.push(link.line);
         }
     }
+
     let gaps = if not_falling.len() <= not_rising.len() {
         not_falling
     } else {
         not_rising
     };
+
     // Some banks repeat today's balance on every line.
     if !changes || gaps.is_empty() {
         return Verdict::Follows;
     }
+
     if gaps.len() * 2 > count {
         Verdict::Unrelated
     } else {
@@ -101,6 +104,7 @@ fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link
             before.upwards = before.upwards.plus(line.amount).unwrap_or(nothing);
             return None;
         };
+
         let before = open.insert(
             line.account,
             Open {
@@ -110,6 +114,7 @@ fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link
             },
         )?;
         let downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
+
         Some(Link {
             line: line.line,
             first: before.balance,

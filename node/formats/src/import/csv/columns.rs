@@ -181,6 +181,7 @@ impl Column {
             seen.blank += 1;
             return;
         }
+
         seen.filled += 1;
         seen.letters += cell.len();
         if let Some(distinct) = &mut seen.distinct {
@@ -188,6 +189,7 @@ impl Column {
             cell.trim().hash(&mut hasher);
             distinct.insert(hasher.finish());
         }
+
         let (day, _) = without_hour(cell);
         if is_day(day) {
             seen.days += 1;
@@ -196,6 +198,7 @@ impl Column {
                 seen.unclear_day = Some(day.to_owned());
             }
         }
+
         seen.compact_days += usize::from(is_compact_day(day));
         if self.numbers.observe(cell) {
             seen.fractions += usize::from(cell.contains(['.', ',']));
@@ -429,6 +432,7 @@ impl Columns {
                 {
                     continue;
                 }
+
                 let fits = |column: &Column| match holds_something {
                     // Some banks put the counterparty's account under this title, and its name
                     // under another.
@@ -438,6 +442,7 @@ impl Columns {
                     true => column.seen.fit(field.value_type),
                     false => column.seen.filled == 0,
                 };
+
                 let called = |name: &str| {
                     self.0.iter().position(|column| {
                         column.is_free() && column.is_called(name) && fits(column)
@@ -465,6 +470,7 @@ impl Columns {
         let Some(field) = line(schema, field) else {
             return false;
         };
+
         let free = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
         let mut found = self.0.iter_mut().filter(free);
         let Some(one) = found.next() else {
@@ -473,6 +479,7 @@ impl Columns {
         if found.next().is_some() {
             return false;
         }
+
         one.become_field(field);
         true
     }
@@ -517,6 +524,7 @@ impl Columns {
                     .map(str::to_owned),
             );
         }
+
         for column in self.0.iter_mut().filter(|column| column.is_free()) {
             let base = match column.plain.as_str() {
                 "" => UNNAMED,
@@ -531,6 +539,7 @@ impl Columns {
                 names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type)
             };
             let line = schema.and_then(|schema| schema.fields.iter().find(fits));
+
             let is_money = WORDS
                 .columns
                 .debit
@@ -563,6 +572,7 @@ impl Columns {
             of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
         let all_numbers =
             of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
+
         for (index, column) in self.0.iter_mut().enumerate() {
             column.days = column.days.or(all_days);
             column.numbers = column.numbers.or(all_numbers);
@@ -590,6 +600,7 @@ impl Columns {
                         unclear()
                             .all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some())
                     };
+
                     // The dates of a statement lie close together, so prefer the order that gives
                     // fewer months.
                     let months = |day_first| {
@@ -609,6 +620,7 @@ impl Columns {
                 }
                 unsure.extend(map.days.map(|_| Topic::Days));
             }
+
             let unclear = column
                 .seen
                 .unclear_number
@@ -627,6 +639,7 @@ impl Columns {
                 unsure.insert(Topic::Decimal);
             }
         }
+
         for column in &mut self.0 {
             column.days = column.days.or_said(map.day_order());
             column.numbers = map.point().unwrap_or(column.numbers);

@@ -60,6 +60,7 @@ impl RowDrafts {
             draft.balance = Some(*balance);
             self.have_balances = true;
         }
+
         self.have_fees |= draft.paid.is_some_and(|paid| paid.fee.is_some());
         self.scratch.clear();
         bincode::serde::encode_into_std_write(
@@ -204,6 +205,7 @@ impl Reading {
                 }
             }
         }
+
         if self.is_in_cents {
             for (name, value) in fields.iter_mut() {
                 if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) =
@@ -213,6 +215,7 @@ impl Reading {
                 }
             }
         }
+
         fields.extend(
             draft
                 .amount

@@ -91,6 +91,7 @@ impl Entry {
         if self.fields.len() >= PROPERTIES_PER_CARD_MAX {
             return self;
         }
+
         let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
         self.fields.push((
             FieldName::parse(&name).expect("plain names are field names"),
@@ -162,6 +163,7 @@ impl Entries {
         if self.drafts.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
+
         let is_payment = self.kind.as_str() == "transaction";
         let day = ["date", "from"]
             .iter()
@@ -180,6 +182,7 @@ impl Entries {
             );
             return Ok(());
         }
+
         let texts = self
             .told_by
             .iter()
@@ -198,6 +201,7 @@ impl Entries {
                 .map(|value| (name, value))
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
+
         let draft = RowDraft {
             line: entry.line,
             paid: None,

@@ -52,6 +52,7 @@ impl Known {
         let Some(schema) = kind.and_then(Schema::of) else {
             return Self(known);
         };
+
         if is_money(schema) {
             let columns = &WORDS.columns;
             known.extend(
@@ -68,6 +69,7 @@ impl Known {
                     .map(|name| (name.as_str(), Stands::Amount)),
             );
         }
+
         for field in &schema.fields {
             let stands = match field.value_type {
                 Type::Date | Type::Instant => Stands::Day,
@@ -130,6 +132,7 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
     {
         return Kind::parse("consumption").ok();
     }
+
     let score = |word: &str| {
         let kind = Kind::parse(word).ok()?;
         let known = Known::of(Some(&kind));
@@ -154,6 +157,7 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
         };
         fits.then_some(((is_dated, names), kind))
     };
+
     ["contact", "consumption", "transaction"]
         .into_iter()
         .filter_map(score)
@@ -196,6 +200,7 @@ pub(super) fn find(
         at: Some(found.at),
         map,
     };
+
     if let Some(line) = hints.map.and_then(|map| map.header) {
         let separator = separator(text, separators);
         let at = Rows::new(text, separator)
@@ -207,6 +212,7 @@ pub(super) fn find(
             map: hints.map.cloned(),
         });
     }
+
     if let Some(map) = hints.map {
         let lacks = |candidate: &Candidate| {
             map.titles()
@@ -230,6 +236,7 @@ pub(super) fn find(
             };
         }
     }
+
     let map = || hints.map.cloned();
     let remembered = hints
         .maps
@@ -239,12 +246,14 @@ pub(super) fn find(
                 .iter()
                 .find_map(|candidate| Some((candidate, maps.of(&shape(&candidate.plain))?)))
         });
+
     let is_wanted = |map: &TableMap| {
         hints.kind.is_none() || map.kind.is_none() || map.kind.as_ref() == hints.kind
     };
     if let Some((found, map)) = remembered.filter(|(_, map)| is_wanted(map)) {
         return Ok(head(found, Some(map.clone())));
     }
+
     let named = by_names(&candidates, &known);
     let may_be_money = kind.is_none_or(|kind| Schema::of(kind).is_some_and(is_money));
     let is_meter = kind.is_some_and(|kind| kind.as_str() == "consumption");
@@ -260,9 +269,11 @@ pub(super) fn find(
             });
         }
     }
+
     if let Some(found) = named {
         return Ok(head(found, map()));
     }
+
     let separator = separator(text, separators);
     let at = by_width(text, separator).filter(|at| {
         Rows::new(text, separator)
@@ -307,6 +318,7 @@ fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)>
     let payments: Vec<usize> = (0..rows.len())
         .filter(|at| is_payment(&rows[*at]))
         .collect();
+
     let width = most_common(
         &payments
             .iter()
@@ -314,6 +326,7 @@ fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)>
             .collect::<Vec<_>>(),
     );
     let first = *payments.iter().find(|at| said(&rows[**at]) >= width)?;
+
     // A line of the preamble may have a day and a number too, but most payments are below the
     // header.
     let end = first.max(payments[payments.len() / 2]);

@@ -40,6 +40,7 @@ pub(super) fn letters(text: &str) -> String {
         );
         return plain;
     }
+
     let plain = text
         .nfkd()
         .filter(|letter| letter.is_alphanumeric() && !is_combining_mark(*letter));
@@ -83,6 +84,7 @@ pub(super) fn take_settled(
                 RecordId::parse(&base).unwrap_or_else(|_| Ids::default().numbered(base))
             }
         };
+
         let likely = if named.is_some() {
             people(&fields)
         } else {
@@ -122,6 +124,7 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
         });
         keys.push((key, index));
     }
+
     keys.sort_unstable();
     let content = |index: u32| drafts.get(index as usize).content;
     for equal in keys
@@ -169,6 +172,7 @@ fn contested_ids(
             Some((index, ids.numbered(base(&drafts.get(index), ranks[index]))))
         }
     };
+
     order
         .into_iter()
         .map(|index| index as usize)
@@ -210,6 +214,7 @@ fn identity(draft: &RowDraft<'_>, Rank { same, .. }: Rank, mut likely: Vec<Strin
         ]),
         None => likely.push(format!("content:{content}:{same}")),
     }
+
     Identity {
         given: given(draft),
         likely,
@@ -221,6 +226,7 @@ fn key(draft: &RowDraft<'_>) -> Digest {
     let Some(told_by) = draft.told_by else {
         return draft.content;
     };
+
     let amount = draft
         .amount
         .map(|amount| amount.to_string())

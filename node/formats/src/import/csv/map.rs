@@ -174,10 +174,12 @@ impl<'de> Deserialize<'de> for Column {
             Title(String),
             Position(usize),
         }
+
         if !from.is_human_readable() {
             return Ok(Result::<String, usize>::deserialize(from)?
                 .map_or_else(Self::Position, Self::Title));
         }
+
         Ok(match Written::deserialize(from)? {
             Written::Title(title) => Self::Title(title),
             Written::Position(position) => Self::Position(position),
@@ -252,6 +254,7 @@ impl TableMap {
         }) {
             return Err("separator must be a character such as ; or ,".to_owned());
         }
+
         if map
             .currency
             .as_ref()
@@ -259,6 +262,7 @@ impl TableMap {
         {
             return Err("currency must be a code such as EUR".to_owned());
         }
+
         if map.signs.is_some()
             && ["debit", "credit", "direction"]
                 .iter()
@@ -282,6 +286,7 @@ impl TableMap {
             let Some(topic) = open.iter().find(|topic| topic.key() == key) else {
                 return format!("{line}\n");
             };
+
             let words = topic.words().iter().map(|word| format!(" \"{word}\""));
             format!(
                 "{line}  # ?{}\n",

@@ -182,6 +182,7 @@ impl Table<'_> {
                 Err(reason) => drop(left_out.insert(row.line, Err(reason))),
             }
         }
+
         let lack = |reason: Reason| {
             left_out
                 .values()
@@ -194,6 +195,7 @@ impl Table<'_> {
         if all.is_empty() && lack(Reason::NoAmount {}) > 0 {
             self.unsure.insert(Topic::Amount);
         }
+
         // One answer about the unit can't be right for a meter of gas and one of electricity.
         let is_unknown = |one: &Reading| {
             one.meter > 0 && one.sort.unit.is_empty() && one.sort.commodity.is_empty()
@@ -204,16 +206,19 @@ impl Table<'_> {
         );
         let is_assumed = self.complete_sorts(&mut all);
         let all = self.settle(&meter, all, &mut left_out);
+
         // The map that she confirms must hold no guess that she was not asked about.
         if is_assumed && !self.unsure.is_empty() {
             self.unsure.insert(Topic::Supply);
         }
+
         self.sums = sums(&all, &meter.times, is_assumed);
         for reading in all {
             if let Ok(readings) = left_out.entry(reading.line).or_insert(Ok(Vec::new())) {
                 readings.push(reading);
             }
         }
+
         self.meter = Some(meter);
         Some(left_out)
     }
@@ -239,6 +244,7 @@ impl Table<'_> {
                 FED_IN
             };
         }
+
         let next = names.meters.len();
         let name = self.columns.of("meter").map_or("", cell);
         let of_meter = *names.meters.entry(name.to_owned()).or_insert(next);
@@ -256,6 +262,7 @@ impl Table<'_> {
             } else {
                 (amount, sort)
             };
+
             Some(Reading {
                 line: row.line,
                 sort,
@@ -271,6 +278,7 @@ impl Table<'_> {
                 counter: None,
             })
         };
+
         Some(Vec::from_iter(meter.quantities.iter().filter_map(reading)))
             .filter(|all| !all.is_empty())
             .ok_or(Reason::NoAmount {})
@@ -292,6 +300,7 @@ impl Table<'_> {
         } else {
             Measure::M3
         };
+
         let unit =
             match lacks_unit.then(|| self.answer(Topic::Measure, |map| &mut map.measure, guess)) {
                 Some(Measure::Kwh) | None => "kWh",
@@ -301,6 +310,7 @@ impl Table<'_> {
                 Some(Measure::Kw) => "kW",
                 Some(Measure::W) => "W",
             };
+
         for one in all.iter_mut() {
             // Her answer is then about the electricity, and the preview shows the rest in cubic
             // metres.
@@ -313,6 +323,7 @@ impl Table<'_> {
                 ..Sort::default()
             });
         }
+
         let is_two_way = all
             .iter()
             .any(|one| [FED_IN, GENERATED].contains(&one.sort.direction));
@@ -321,9 +332,11 @@ impl Table<'_> {
         if !all.iter().any(|one| is_open(one.sort)) {
             return false;
         }
+
         let has_volume = all
             .iter()
             .any(|one| is_open(one.sort) && !one.sort.unit.contains('W'));
+
         // Suppliers give gas and electricity the same titles, so only an answer of "electricity" is
         // used again.
         let earlier = self
@@ -331,6 +344,7 @@ impl Table<'_> {
             .supply
             .take_if(|_| self.is_remembered)
             .filter(|said| *said != Supply::Electricity);
+
         // A later word of a file's name is as often a part of the supplier's.
         let name = plain_title(
             self.hints
@@ -351,6 +365,7 @@ impl Table<'_> {
         } else {
             Vec::new()
         };
+
         let hinted = match [&self.above.words]
             .into_iter()
             .chain(titles)
@@ -365,10 +380,12 @@ impl Table<'_> {
             } => Some(Supply::Gas),
             _ => has_volume.then_some(Supply::Gas),
         };
+
         let Some(guess) = self.map.supply.or(earlier).or(hinted) else {
             self.map.supply = Some(Supply::Electricity);
             return true;
         };
+
         let (commodity, direction) = match self.answer(Topic::Supply, |map| &mut map.supply, guess)
         {
             Supply::Electricity => ("", DRAWN),
@@ -402,6 +419,7 @@ impl Table<'_> {
             .meter
             .as_ref()
             .is_some_and(|meter| meter.quantities.len() == 1);
+
         [
             time.collect(),
             if is_named && has_one {
@@ -461,6 +479,7 @@ impl Reading {
         } else {
             None
         };
+
         for (name, value) in [
             ("commodity", text(self.sort.commodity)),
             ("from", from),
@@ -512,6 +531,7 @@ fn sums(all: &[Reading], times: &Times, is_assumed: bool) -> Vec<ReadingSum> {
             sum.2.max(last),
         );
     }
+
     let sum =
         |((group, unit, assumed), (amount, from, to)): ((&str, &str, bool), (Decimal, _, _))| {
             ReadingSum {

@@ -148,6 +148,7 @@ impl Money {
                     .map(|(_, way)| *way);
                 amount.way = amount.way.or(known);
                 let is_by_type = known.is_some() && Way::of(word).is_none();
+
                 Some(Paid {
                     amount,
                     fee,
@@ -163,6 +164,7 @@ impl Money {
                 if out.iter().chain(&into).count() < self.cells(cells).count() {
                     return None;
                 }
+
                 let measure = out.and_then(|out| out.measure).or_else(|| into?.measure);
                 let counts = |amount: &Amount| !is_zero(amount.size);
                 let (size, is_negative, way) = match (out.filter(counts), into.filter(counts)) {
@@ -182,6 +184,7 @@ impl Money {
                     }
                     (None, None) => (out.or(into)?.size, false, None),
                 };
+
                 let amount = Amount {
                     size,
                     is_negative,

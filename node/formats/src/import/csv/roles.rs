@@ -60,6 +60,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
         .map(|index| (index, cells(&|row| number(columns, row, index))))
         .collect();
     let mut choices = Vec::new();
+
     for (amount, numbers) in &all {
         let amounts = Amounts::Together {
             amount: *amount,
@@ -74,6 +75,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
                 .collect(),
         ));
     }
+
     for (debit, credit) in all
         .iter()
         .flat_map(|(debit, _)| all.iter().map(move |(credit, _)| (*debit, *credit)))
@@ -93,6 +95,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
             ));
         }
     }
+
     let mut best = ((0, 0), None);
     for (amounts, numbers) in &choices {
         for (at, balances) in all.iter().filter(|(at, _)| !amounts.takes(*at)) {
@@ -105,6 +108,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
                 })
             };
             let (holding, links) = balance::holding(numbers.iter().zip(balances).filter_map(line));
+
             // No balance confirms the first row, so between two consistent readings the one with
             // more amounts wins.
             let score = (
@@ -115,6 +119,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
                     .filter(|number| !is_zero(**number))
                     .count(),
             );
+
             if holding > 0 && score > best.0 && holding * 4 >= links * 3 {
                 best = (score, Some((*amounts, *at)));
             }
@@ -139,11 +144,13 @@ impl Table<'_> {
             self.unsure.insert(Topic::Amount);
             return Ok(());
         };
+
         let mut ways = Vec::new();
         if let Amounts::Together { way, .. } = &mut amounts {
             *way = self.find_direction()?;
             ways = way.map(|way| self.ways_of(way)).unwrap_or_default();
         }
+
         let fee = self.columns.of("fee").filter(|fee| !amounts.takes(*fee));
         self.money = Some(Money { amounts, fee, ways });
         self.find_payee(schema, amounts);
@@ -201,6 +208,7 @@ impl Table<'_> {
         if self.columns.have_days() {
             return;
         }
+
         let days = self.free(|column| column.seen.are_days());
         let likely = self.free(|column| column.seen.fit(Type::Date));
         let titled = self.columns.titled_as(schema, "date");
@@ -230,11 +238,13 @@ impl Table<'_> {
                 credit,
             }),
         };
+
         if let (Some(Amounts::Apart { .. }), Some(titled)) = (said, titled) {
             self.columns.0[titled].name = None;
             self.columns.0[titled].is_amount = false;
             self.map.set_column("amount", None);
         }
+
         let of_money = |names: &[String]| {
             let fits = |index: &usize| {
                 self.columns.0[*index].seen.filled == 0
@@ -251,6 +261,7 @@ impl Table<'_> {
             (None, None, None) => None,
             (None, debit, credit) => Some(Amounts::Apart { debit, credit }),
         };
+
         let amounts = match (said, by_titles) {
             (None, Some(amounts)) => Some(self.checked(amounts)),
             (Some(amounts), _) => {
@@ -263,6 +274,7 @@ impl Table<'_> {
             }
             (None, None) => self.by_cells(schema),
         };
+
         if let Some(Amounts::Together { amount, .. }) = amounts {
             self.columns.assign(amount, schema, "amount");
         }
@@ -289,6 +301,7 @@ impl Table<'_> {
                         .is_none()
                 })
             };
+
             others
                 .iter()
                 .copied()
@@ -296,6 +309,7 @@ impl Table<'_> {
                 .filter(has)
                 .find(apart)
         };
+
         let whole = match amounts {
             Amounts::Together { amount: debit, .. }
             | Amounts::Apart {
@@ -308,6 +322,7 @@ impl Table<'_> {
             } => rest(credit).map(|debit| (debit, credit)),
             Amounts::Apart { .. } => None,
         };
+
         if let Some((debit, credit)) = whole {
             if let Amounts::Together { amount, .. } = amounts {
                 self.columns.0[amount].name = None;
@@ -318,9 +333,11 @@ impl Table<'_> {
                 credit: Some(credit),
             };
         }
+
         let Amounts::Together { amount, .. } = amounts else {
             return amounts;
         };
+
         // A foreign and a billed amount may both be present. A gross amount differs from the net
         // one by the fee.
         let competes = |other: &usize| {
@@ -350,6 +367,7 @@ impl Table<'_> {
             }
             return Some(amounts);
         }
+
         let columns = &self.columns;
         let rows = &self.sample[..];
         let numbers = self.free(|column| column.seen.are_figures());
@@ -360,12 +378,14 @@ impl Table<'_> {
             rows.iter()
                 .any(|row| number(columns, row, **index).is_some_and(Decimal::is_negative))
         };
+
         let Some(&amount) = likely.iter().find(has_minus).or(likely.first()) else {
             // A statement without payments has no cells that could confirm a title.
             return columns
                 .titled_as(schema, "amount")
                 .map(|amount| Amounts::Together { amount, way: None });
         };
+
         let other = likely
             .iter()
             .copied()
@@ -388,6 +408,7 @@ impl Table<'_> {
                 credit: Some(credit),
             });
         }
+
         if likely.len() > 1 || (numbers.len() > 1 && !has_minus(&&amount)) {
             self.unsure.insert(Topic::Amount);
         }
@@ -399,6 +420,7 @@ impl Table<'_> {
         if self.map.column("direction").is_some() || self.map.signs.is_some() {
             return self.mapped("direction");
         }
+
         let columns = &self.columns;
         let amount = columns.of("amount");
         let is_signed = |row: &StringRecord| {
@@ -408,6 +430,7 @@ impl Table<'_> {
         };
         let is_signed = self.sample.iter().any(is_signed);
         let mut found = Vec::new();
+
         for (index, column) in columns
             .0
             .iter()
@@ -433,6 +456,7 @@ impl Table<'_> {
                 || out.min(into) > 0
                 || values.iter().any(|value| value.chars().count() > 1);
             let are_markers = values.iter().all(|value| Way::of(value).is_some());
+
             // A word such as `Credit` in every row may be the type of the card.
             let is_sure = out + into == values.len()
                 && (is_titled || out > 0 || column.seen.blank > 0 && are_markers);
@@ -440,6 +464,7 @@ impl Table<'_> {
                 .name
                 .as_ref()
                 .is_some_and(|name| matches!(name.as_str(), "description" | "counterparty"));
+
             // Signs take precedence, unless the column clearly distinguishes the two directions.
             let is_clear =
                 is_sure && (is_titled || out.min(into) > 0 || column.seen.blank > 0 && are_markers);
@@ -447,6 +472,7 @@ impl Table<'_> {
                 found.push(((is_sure, out.min(into) > 0, are_markers), index));
             }
         }
+
         let best = found.into_iter().rev().max_by_key(|(rank, _)| *rank);
         if best.is_some_and(|((is_sure, ..), _)| !is_sure) {
             self.unsure.extend([Topic::Direction, Topic::Out]);
@@ -477,6 +503,7 @@ impl Table<'_> {
         if values.is_empty() && self.columns.0[index].seen.filled > 0 {
             self.unsure.insert(Topic::Direction);
         }
+
         // A list that fits no value is mistyped, or was made for another table.
         let is_unused = self.map.r#in.is_none()
             && self.map.out.as_ref().is_some_and(|out| !out.is_empty())
@@ -485,6 +512,7 @@ impl Table<'_> {
         if is_unused || ways.iter().any(|(_, way)| way.is_none()) {
             self.unsure.insert(Topic::Out);
         }
+
         let ways: Vec<_> = ways
             .into_iter()
             .map(|(value, way)| (value, way.unwrap_or(Way::Out)))
@@ -512,6 +540,7 @@ impl Table<'_> {
                 .of(field)
                 .is_some_and(|index| columns.0[index].seen.filled > 0)
         };
+
         let titled = texts.iter().copied().find(|index| {
             let column = &columns.0[*index];
             // A name that is the same in every row, or comes next to a payee column, is the account
@@ -525,6 +554,7 @@ impl Table<'_> {
             (is_payee || WORDS.columns.name.contains(&column.plain) && !is_holder)
                 && !column.seen.are_accounts()
         });
+
         if let Some(titled) = titled
             && self.map.column("counterparty").is_none()
             && !is_filled("counterparty")
@@ -534,6 +564,7 @@ impl Table<'_> {
             }
             self.columns.assign(titled, schema, "counterparty");
         }
+
         let has_text = PAYMENT_TEXTS
             .iter()
             .any(|field| self.columns.of(field).is_some());
@@ -543,6 +574,7 @@ impl Table<'_> {
         {
             return;
         }
+
         // A description that never changes describes the account.
         let column = |index: &usize| &self.columns.0[*index];
         let is_idle = self.columns.of("counterparty").is_none()
@@ -561,6 +593,7 @@ impl Table<'_> {
         if has_text {
             return;
         }
+
         let rank = |index: &usize| {
             (
                 self.columns.0[*index].seen.values().len() != 1,
@@ -581,12 +614,14 @@ impl Table<'_> {
         if self.map.column("currency").is_some() {
             return;
         }
+
         let others = self.free(|column| column.seen.are_currencies());
         let values = |index: usize| self.columns.0[index].seen.values();
         let own = self.columns.of("currency").or(others.first().copied());
         let differs = |other: &usize| own.is_some_and(|own| values(own) != values(*other));
         let is_constant = |index: &usize| values(*index).len() == 1;
         let is_titled = self.columns.of("currency").is_some();
+
         // A titled currency belongs to the titled amount, which may not be the one that is taken.
         let is_open = self.unsure.contains(&Topic::Amount) || self.map.has_amounts();
         let is_unsure = others.iter().any(differs) && (!is_titled || is_open);
@@ -604,6 +639,7 @@ impl Table<'_> {
         } else {
             own
         };
+
         if let Some(titled) = self.columns.of("currency") {
             self.columns.0[titled].name = None;
         }

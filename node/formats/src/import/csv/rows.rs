@@ -18,6 +18,7 @@ pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') {
         return Cow::Borrowed(text);
     }
+
     let mut plain = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         match line.strip_suffix('\n') {
@@ -107,12 +108,14 @@ impl Iterator for Rows<'_> {
         if !self.reader.read_record(&mut cells).unwrap_or(false) {
             return None;
         }
+
         let (at, line) = cells
             .position()
             .map_or((0, 1), |position| (position.byte(), position.line()));
         let within = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
         let start = within(at);
         let end = within(self.reader.position().byte());
+
         // The reader includes the preceding blank lines in a row.
         let row = self.text[start..end].trim_start_matches('\n');
         let blank = &self.text[start..end - row.len()];
@@ -128,6 +131,7 @@ impl Iterator for Rows<'_> {
                 });
             }
         };
+
         if self.restarts == UNCLOSED_QUOTES_MAX {
             let last_line = line + row.matches('\n').count() as u64;
             return Some(Row {
@@ -136,6 +140,7 @@ impl Iterator for Rows<'_> {
                 open_quote: Some(Reason::OpenQuotes { last_line }),
             });
         }
+
         self.start = start + blank.len() + first_line + 1;
         self.start_line = line + 1;
         self.reader = reader(&self.text[self.start..], self.separator);
@@ -157,6 +162,7 @@ fn closes_its_quotes(row: &str, separator: char) -> bool {
             at_start = letter == separator;
             continue;
         }
+
         loop {
             match (letters.next(), letters.peek()) {
                 (None, _) => return false,

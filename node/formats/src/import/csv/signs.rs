@@ -139,6 +139,7 @@ impl Table<'_> {
             if (leans_out && !was_turned) || self.hints.about.is_some() {
                 self.map.signs.get_or_insert(Sign::MinusIsOut);
             }
+
             let looks_turned = was_turned
                 || (is_card && !is_repaid_with_plus)
                 || repayments > 0
@@ -151,6 +152,7 @@ impl Table<'_> {
             if self.map.signs.is_none() && bare.minus == 0 {
                 self.ask_columns(&[Topic::Credit, Topic::Direction]);
             }
+
             signs.is_turned =
                 self.answer(Topic::Signs, |map| &mut map.signs, guess) == Sign::PlusIsOut;
         }
@@ -202,6 +204,7 @@ impl Table<'_> {
             .iter()
             .flat_map(|money| money.columns(&self.columns))
             .any(|column| column.is_net());
+
         if extra != included || is_net {
             self.map.fee.get_or_insert(if extra > included {
                 Fee::Extra
@@ -225,6 +228,7 @@ impl Table<'_> {
         if own().any(|column| column.seen.fractions > 0) {
             return;
         }
+
         let is_titled = own().any(|column| column.has_word(&WORDS.columns.cents));
         let sizes = drafts
             .iter()
@@ -241,6 +245,7 @@ impl Table<'_> {
         if !is_titled && !looks_like_cents {
             self.map.unit.get_or_insert(Unit::Whole);
         }
+
         drafts.reading.is_in_cents =
             self.answer(Topic::Unit, |map| &mut map.unit, Unit::Cents) != Unit::Whole;
     }

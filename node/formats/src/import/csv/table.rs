@@ -98,6 +98,7 @@ impl Above {
                 self.account
                     .get_or_insert_with(|| crate::import::budget::label(pair[1]));
             }
+
             let currency = measure(pair[1]).filter(|measure| is_currency(measure));
             if let Some(currency) = currency
                 && WORDS.columns.currency.contains(&label)
@@ -131,6 +132,7 @@ impl<'k> Table<'k> {
                 .transpose()?,
             None => columns.identifier(),
         };
+
         let mut table = Self {
             kind,
             hints,
@@ -153,6 +155,7 @@ impl<'k> Table<'k> {
         table.name_columns()?;
         let columns = &table.columns;
         let schema = table.schema;
+
         table.when = match schema {
             // Named records need no date.
             Some(schema) if !schema.key.is_empty() => None,
@@ -175,6 +178,7 @@ impl<'k> Table<'k> {
                 && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
         };
         table.states = (0..columns.0.len()).filter(is_state).collect();
+
         let of = |fields: &[&str]| {
             fields
                 .iter()
@@ -209,10 +213,12 @@ impl<'k> Table<'k> {
                 self.find_meter(schema);
             }
         }
+
         self.columns.name_rest(self.schema, &self.map);
         if let Some(money) = &self.money {
             money.are_decimals(&mut self.columns);
         }
+
         self.columns
             .agree(&mut self.map, &self.sample, &mut self.unsure);
         Ok(())
@@ -294,11 +300,13 @@ impl<'k> Table<'k> {
             let columns = columns.len() as u64;
             collected.skip(place.clone(), Reason::ShortRow { cells, columns });
         }
+
         let mut fields = Vec::with_capacity(columns.len() + 2);
         for (index, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
             if cell.trim().is_empty() || self.takes(index) {
                 continue;
             }
+
             let name = column.name.as_ref().expect("all columns are named");
             let value = column.value(cell);
             let is_text = value.kind_of() == Type::Text;
@@ -306,6 +314,7 @@ impl<'k> Table<'k> {
             if is_text && is_wanted && WORDS.cells.is_nothing(cell) {
                 continue;
             }
+
             if is_text && is_wanted {
                 collected.skip(
                     place.clone(),
@@ -314,6 +323,7 @@ impl<'k> Table<'k> {
                     },
                 );
             }
+
             if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
                 let written = format!("{name}{AS_WRITTEN}");
                 if self.columns.of(&written).is_none() {
@@ -324,6 +334,7 @@ impl<'k> Table<'k> {
                 fields.push((name.clone(), value));
             }
         }
+
         let paid = self
             .money
             .as_ref()
@@ -345,6 +356,7 @@ impl<'k> Table<'k> {
                 fields.push((field_name("amount"), Value::text(cell.to_owned())));
             }
         }
+
         reading
             .iter()
             .for_each(|reading| reading.complete(&mut fields));
@@ -356,6 +368,7 @@ impl<'k> Table<'k> {
             // The row is skipped here, before it uses up an id.
             return collected.skip(place, too_many_fields(fields.len()));
         }
+
         let cell = |column: usize| {
             row.cells
                 .get(column)
@@ -379,6 +392,7 @@ impl<'k> Table<'k> {
         } else {
             None
         };
+
         let draft = RowDraft {
             line: row.line,
             paid,
@@ -420,6 +434,7 @@ impl<'k> Table<'k> {
         if let Some(money) = &self.money {
             self.settle_currency(money, fields, paid);
         }
+
         let lacks = |fields: &[(FieldName, Value)], name: &str| {
             fields.iter().all(|(field, _)| field.as_str() != name)
         };
@@ -431,6 +446,7 @@ impl<'k> Table<'k> {
             }
         };
         let text = |text: &str| Value::text(text.to_owned());
+
         if self.money.is_some() {
             add(
                 "date",
@@ -473,6 +489,7 @@ impl<'k> Table<'k> {
             .and_then(|paid| paid.amount.measure)
             .filter(|measure| is_currency(measure));
         let said = self.map.currency.as_deref().and_then(measure);
+
         let all = [
             in_cell,
             money.titled_currency(&self.columns),
@@ -483,6 +500,7 @@ impl<'k> Table<'k> {
         let Some(first) = all.into_iter().flatten().next() else {
             return;
         };
+
         let is_meant = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
         let currency = all.into_iter().flatten().find(is_meant).unwrap_or(first);
         fields.push((field_name("currency"), Value::text(currency.to_owned())));
@@ -510,6 +528,7 @@ impl<'k> Table<'k> {
         if !sort.is_empty() {
             parts.push(("", sort));
         }
+
         let mut content = Content::default();
         for (title, cell) in parts {
             content.part(title.as_bytes());

@@ -92,6 +92,7 @@ impl Understood {
             "numbers"
         }
         .to_owned();
+
         let column = ColumnSample {
             title: String::new(),
             is_named: false,
@@ -175,6 +176,7 @@ impl Table<'_> {
         let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
         let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
         let columns = self.columns.0.iter().enumerate().take(COLUMNS_SHOWN);
+
         let mut understood = Understood {
             unsure: self.unsure.iter().copied().collect(),
             remembered: self.is_remembered,
@@ -215,6 +217,7 @@ impl Table<'_> {
             .iter()
             .take(ROWS_SHOWN)
             .map(|row| cut(row.get(index).unwrap_or_default()));
+
         ColumnSample {
             is_named: is_unique && !title.is_empty() && map::plain_title(&title) == column.plain,
             title,
@@ -239,6 +242,7 @@ impl Table<'_> {
         if !self.columns.have_titles() {
             map.header = Some(0);
         }
+
         if self.kind.as_str() == "consumption" {
             for (topic, index) in [
                 (Topic::Date, self.when),
@@ -252,9 +256,11 @@ impl Table<'_> {
                 }
             }
         }
+
         if !self.is_money() {
             return map;
         }
+
         let mut name = |field: &str, index: Option<usize>| {
             let is_open = self.unsure.iter().any(|topic| topic.key() == field);
             let column = index
@@ -273,6 +279,7 @@ impl Table<'_> {
             payee.and_then(|field| self.columns.of(field)),
         );
         name("currency", self.columns.of("currency"));
+
         match self.money.as_ref().map(|money| money.amounts) {
             Some(Amounts::Together { amount, way }) => {
                 name("amount", Some(amount));

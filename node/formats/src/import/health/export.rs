@@ -83,6 +83,7 @@ fn elements(
     let Some(start) = root(&beginning) else {
         return Ok(false);
     };
+
     let mut reader = Reader::from_reader(BufReader::with_capacity(
         MAIL_BLOCK_BYTES,
         beginning[start..].chain(file),
@@ -101,6 +102,7 @@ fn elements(
             Ok(Event::Start(_) | Event::Empty(_) | Event::Eof) | Err(_) => return Ok(false),
             Ok(_) => {}
         }
+
         if depth == 0 {
             return Ok(true);
         }
@@ -147,6 +149,7 @@ impl Export {
                 return;
             }
         }
+
         let mut record = Record::default();
         for attribute in element
             .attributes()
@@ -171,6 +174,7 @@ impl Export {
                 _ => {}
             }
         }
+
         match record.sample() {
             Some((measure, day, offset_minutes, sample)) => {
                 self.is_full = self
@@ -196,6 +200,7 @@ impl Export {
         if self.days.len() == HEALTH_DAYS_MAX || self.samples == HEALTH_SAMPLES_MAX {
             return None;
         }
+
         let place = match self.places.get(record.source) {
             Some(place) => *place,
             None if self.places.len() == HEALTH_NAMES_MAX => return None,
@@ -212,6 +217,7 @@ impl Export {
                     .or_insert(self.sources.len() - 1)
             }
         };
+
         let (_, samples) = self.days.entry((day, measure, place)).or_insert_with(|| {
             // People rename their devices, and records of sleep name none. So any record of a
             // source may tell its sort.
@@ -321,6 +327,7 @@ impl Record<'_> {
         } else {
             moment(self.end)?.0
         };
+
         let sample = Sample {
             start,
             seconds: (end - start).try_into().ok()?,

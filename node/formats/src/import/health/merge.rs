@@ -36,6 +36,7 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
             Measure::Sleep | Measure::InBed => slept.extend(around),
             Measure::Weight | Measure::Pulse => {}
         }
+
         let samples = known.join(&mut series, samples);
         if !samples.is_empty() {
             match series.item(samples) {
@@ -47,6 +48,7 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
             }
         }
     }
+
     for day in walked {
         let Some(total) = known.total(Measure::Steps, day) else {
             continue;
@@ -57,6 +59,7 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
             vec![("count", whole(total.steps()))],
         ));
     }
+
     for day in slept {
         let hours = |(name, measure)| {
             Some((
@@ -67,6 +70,7 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
                     .hours(),
             ))
         };
+
         let measures = [
             ("hours_asleep", Measure::Sleep),
             ("hours_in_bed", Measure::InBed),
@@ -114,6 +118,7 @@ impl Known {
                 });
             }
         }
+
         if let Some(same) = same {
             samples.extend(Sample::decode_all(&same.samples).unwrap_or_default());
             series.offset = same.offset.clone();
@@ -139,6 +144,7 @@ impl Known {
                 .or_default()
                 .extend(dated);
         }
+
         let own = || {
             sources
                 .values()

@@ -207,6 +207,7 @@ impl Series {
         let Value::Scalar(Scalar::Bytes(samples)) = field("samples")? else {
             return None;
         };
+
         let measure = text("measure")?;
         let series = Self {
             measure: Measure::iter().find(|known| known.words()[0] == measure)?,
@@ -244,6 +245,7 @@ impl Series {
         if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
             return Err(skipped(too_large("samples")));
         }
+
         let values = || samples.iter().map(|sample| u64::from(sample.value));
         let (min, max) = values()
             .min()
@@ -259,6 +261,7 @@ impl Series {
             ("unit", Value::text(unit)),
             ("count", whole(count)),
         ];
+
         match self.measure {
             Measure::Weight | Measure::Pulse => {
                 let scale = if self.measure == Measure::Weight {
@@ -291,6 +294,7 @@ impl Series {
                 ));
             }
         }
+
         fields.push(("samples", Value::Scalar(Scalar::Bytes(encoder.bytes))));
         Ok(dated(&format!("{KIND}/{}", self.id()), self.day, fields))
     }
@@ -331,6 +335,7 @@ impl Total {
                 *day,
             )
         });
+
         for (sample, its_day) in samples {
             let seconds = self.cover(sample.time());
             if its_day == day && !is_awake(&sample) {
@@ -355,6 +360,7 @@ impl Total {
             new -= end.min(time.end) - start.max(time.start);
             joined = joined.start.min(start)..joined.end.max(end);
         }
+
         self.covered.insert(joined.start, joined.end);
         new.unsigned_abs()
     }

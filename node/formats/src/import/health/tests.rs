@@ -23,6 +23,7 @@ fn export_in(offset: &str, lines: &[&str]) -> String {
         let [list, source, start, end, value, unit, ..] = words[..] else {
             panic!("{line}")
         };
+
         let (list, value) = match list {
             "Sleep" => (
                 "CategoryTypeIdentifierSleepAnalysis".into(),
@@ -77,6 +78,7 @@ fn home(exports: &[&str]) -> Vec<ImportItem> {
             all.push(item);
         }
     }
+
     all.sort_by_key(|item| item.record.to_string());
     all
 }
@@ -182,6 +184,7 @@ fn weights_become_kilograms_and_a_pulse_has_its_range() {
         figures(&all, KIND, "mean"),
         "1=69.853 2=69.853 3=70.25 4=90.5"
     );
+
     let pulse = ["offset", "unit", "count", "min", "max"]
         .map(|field| text_of(&all[3].fields, field).unwrap());
     assert_eq!(pulse, ["+01:00", "bpm", "2", "61", "120"]);
@@ -199,6 +202,7 @@ fn exports_add_up_in_any_order_and_in_any_time_zone() {
         "2=1030"
     );
     assert_eq!(home(&[&older, &later]), home(&[&later, &older, &older]));
+
     let in_summer = export_in(
         "+0200",
         &[
@@ -221,6 +225,7 @@ fn what_is_left_out_is_said() {
         "BodyMass Scale 2_08:00 2_08:00 3 slug",
         "BodyMassIndex Scale 2_08:00 2_08:00 22",
     ]);
+
     let found = read(
         file.replace(
             "</HealthData>",
@@ -232,6 +237,7 @@ fn what_is_left_out_is_said() {
         text_of(&found.records.get(0).fields, "source").unwrap(),
         "&big;&amp;"
     );
+
     let list = |name: &str, reason| (Position::List(name.to_owned()), reason);
     assert_eq!(
         found
@@ -246,6 +252,7 @@ fn what_is_left_out_is_said() {
             (Position::OtherLists, Reason::OtherMeasure { count: 3 }),
         ]
     );
+
     let many: Vec<String> = (0..2_000)
         .map(|source| format!("StepCount s{source} 2_08:00 2_08:10 5"))
         .collect();
@@ -280,6 +287,7 @@ fn an_archive_hands_on_a_small_file_with_the_same_records_unless_it_is_damaged_o
         export(&["StepCount Watch 2_08:00 2_08:10 5"; 400]) + &" ".repeat(2 * SNIFF_MAX_BYTES * 8);
     let condensed = unpacked(&file, stored, &|_| ()).unwrap();
     assert!(condensed.len() < 2_000 && read(&condensed) == read(file.as_bytes()));
+
     let other_value = |bytes: &mut Vec<u8>| {
         let at = memchr::memmem::find(bytes, b"\"5\"").unwrap();
         bytes[at + 1] = b'6';
@@ -308,6 +316,7 @@ fn the_node_takes_only_records_that_the_reader_makes() {
         item.fields.last_mut().unwrap().1 = Value::Scalar(Scalar::Bytes(bytes.to_vec()));
         item
     };
+
     let lies = [
         moved(format!("note/{}", sound.record.id)),
         moved("health/other".to_owned()),
@@ -316,6 +325,7 @@ fn the_node_takes_only_records_that_the_reader_makes() {
         with_samples(&[0xfe, 0xff, 0xff, 0xff, 0xff, 0x7f, 0, 0]),
         with_samples(&[0xff; 30]),
     ];
+
     for (number, lie) in lies.into_iter().enumerate() {
         assert_eq!(
             merge(Records::from_iter([lie]), Vec::new()),

@@ -36,6 +36,7 @@ pub(super) fn original(head: &Fields<'_>) -> Option<Mailbox> {
     {
         return None;
     }
+
     let (name, in_name) = split_name(&from.name);
     let address = kept
         .map(|kept| kept.address)
@@ -59,6 +60,7 @@ fn split_name(shown: &str) -> (&str, Option<String>) {
             .trim_end_matches(|letter| is_apart(letter) || letter == '-');
         Some((name, Some(format!("{local}@{host}"))))
     };
+
     ["@", "(a)", " at "]
         .into_iter()
         .find_map(address)
@@ -111,10 +113,12 @@ mod tests {
                 &Provider::of("ana@post.example", "imap.post.example"),
             );
             assert!(head.is_sound(), "{from}");
+
             head.company
                 .map(|company| (company.sender, company.proven))
                 .unwrap()
         };
+
         for (from, more, expected) in [
             (
                 "\"Ondelle - facture at ondelle.example\" <ra+x@simplelogin.co>",

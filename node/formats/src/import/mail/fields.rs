@@ -52,6 +52,7 @@ impl<'m> Fields<'m> {
             }
             start = end + 1;
         }
+
         Self {
             all,
             is_complete: matches!(mail[start..], [b'\n', ..] | [b'\r', b'\n', ..]),
@@ -111,11 +112,13 @@ impl<'m> Fields<'m> {
         let HeaderValue::Address(list) = self.stream(name)?.parse_address() else {
             return None;
         };
+
         let (last, before) = list.as_list()?.split_last()?;
         let address = last.address()?.rsplit('<').next()?;
         if before.iter().any(|part| part.address().is_some()) {
             return None;
         }
+
         let mut names: Vec<&str> = before
             .iter()
             .map(|part| part.name())

@@ -222,6 +222,7 @@ impl Heads {
         let stream = self
             .sandbox
             .run(&(&self.provider, lengths), Cursor::new(file), size_bytes);
+
         match stream.and_then(|stream| Self::receive(stream, mails.len())) {
             Ok(heads) => Ok(heads.into_iter().map(Ok).collect()),
             Err(Stopped::NotStarted) => Err(Stopped::NotStarted),

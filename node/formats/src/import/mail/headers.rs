@@ -302,6 +302,7 @@ fn is_own_mailbox(shown: &str, local: &str) -> bool {
             .iter()
             .any(|name| name.len() > 2 && local.contains(name.as_str()))
     };
+
     match shown.split_once('@') {
         Some((mailbox, _)) => mailbox
             .split_once('.')
@@ -320,6 +321,7 @@ fn name_within(shown: &str, domain: &str) -> Option<String> {
         .filter(|start| !keys[*start].is_empty() && wanted.starts_with(&keys[*start]));
     let mut runs = starts.flat_map(|start| (start + 1..=keys.len()).map(move |end| start..end));
     let run = runs.find(|run| keys[run.clone()].concat() == wanted)?;
+
     // One extra word is part of the name, as in "Assurances Belvoir". Several are a person's name
     // or a slogan.
     let is_whole = words.len() == run.len() + 1

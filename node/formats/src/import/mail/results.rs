@@ -86,6 +86,7 @@ impl Provider {
         let Some(from) = received.strip_prefix("from ") else {
             return false;
         };
+
         let from = from
             .rsplit_once(" by ")
             .map_or(from, |(from, _)| from)
@@ -101,6 +102,7 @@ impl Provider {
         if !addresses.is_empty() {
             return addresses.into_iter().any(is_public);
         }
+
         let host = from.split(' ').next().unwrap_or_default();
         let is_inner = [".internal", ".local", ".localdomain", ".lan"]
             .iter()
@@ -145,6 +147,7 @@ impl Results {
                 let entry = fields
                     .raw("received")
                     .find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
+
                 // The next hop may be the one from outside, even if it shows an inner address.
                 let next_hop = fields
                     .raw("received")
@@ -163,6 +166,7 @@ impl Results {
                         None => *place == top,
                     })
                 };
+
                 all.take_while(is_own)
                     .map(|(_, results)| results)
                     .collect::<Vec<_>>()
@@ -190,6 +194,7 @@ impl Results {
         if !fields.is_complete || !post.eq_ignore_ascii_case("List-Unsubscribe=One-Click") {
             return None;
         }
+
         let signatures: Vec<String> = fields
             .raw("dkim-signature")
             .map(|(_, tags)| tags.replace(' ', "").to_ascii_lowercase())

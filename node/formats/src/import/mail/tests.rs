@@ -166,6 +166,7 @@ fn mails_that_are_read_again_or_unconfirmed_do_not_add_up() {
         survey.add(days(top, more));
         assert_eq!(survey.senders["shop.example"].mails, mails);
     }
+
     let shop = &survey.senders["shop.example"];
     assert_eq!(
         (&shop.first[..10], &shop.last[..10]),
@@ -246,6 +247,7 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
         .confirmed,
         ""
     );
+
     let failed =
         head("Authentication-Results: unknown.example; dmarc=fail\nFrom: info@shop.example\n");
     assert_eq!((failed.has_failed, failed.company), (true, None));
@@ -323,6 +325,7 @@ fn one_click_is_offered_only_if_the_signature_that_passed_covers_it() {
     );
     let offered = |headers: &str| head(headers).company.unwrap().unsubscribe;
     assert_eq!(offered(&offer), "https://shop.example/U?1");
+
     let uncovered = offer.replace("List-Unsubscribe-Post; b", "To; b");
     for forged in [
         offer.replace(

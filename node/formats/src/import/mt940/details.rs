@@ -37,6 +37,7 @@ pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
     if let Some(parts) = whole.get(3..).and_then(|rest| rest.strip_prefix('?')) {
         return numbered(parts, '?', entry);
     }
+
     // The whole text identifies the payment, so that it matches stored ones however well it is
     // parsed.
     entry.told_by = Some(whole.to_owned()).filter(|text| text.contains(char::is_alphanumeric));
@@ -78,6 +79,7 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
             .collect::<Vec<_>>()
             .join(between)
     };
+
     // A part ends after 27 letters, even in the middle of a word.
     let purpose = joined(&["2", "6"], "");
     let behind = |word: &str| {
@@ -90,6 +92,7 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
                 .unwrap_or(rest.len())],
         )
     };
+
     let accounts = [
         joined(&["38"], ""),
         joined(&["31"], ""),
@@ -136,6 +139,7 @@ fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
             start = at + next.len() + 2;
         }
     }
+
     parts.push((word, &text[start..]));
     parts
 }
@@ -147,10 +151,12 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
     if !(text.contains("/ORDP/") && text.contains("/BENM/")) {
         own_side = "ULT";
     }
+
     for (word, value) in between_slashes(text) {
         if matches!(word, "BENM" | "ORDP" | "ULTB" | "ULTC" | "ULTD") {
             party = word;
         }
+
         let is_other_side = !party.starts_with("ULT") && party != own_side;
         let plain = value.trim().trim_matches('/');
         match word {
@@ -161,6 +167,7 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
                     "counterparty",
                     "counterparty_city",
                 ];
+
                 // The name may hold a slash, so the city is taken from the end.
                 let mut parts: Vec<&str> = value.splitn(3, '/').collect();
                 let last = parts.pop().unwrap_or_default();

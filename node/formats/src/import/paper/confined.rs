@@ -31,6 +31,7 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
     if bytes.len() > PAPER_MAX_BYTES {
         return Ok(None);
     }
+
     let last = match PAPER
         .run(&(), Cursor::new(bytes), Some(bytes.len() as u64))
         .and_then(receive)

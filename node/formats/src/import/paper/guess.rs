@@ -151,6 +151,7 @@ impl<'r> Sheet<'r> {
             text,
             ..Reading::default()
         };
+
         for label in self.labelled(Role::Discount).take(super::DISCOUNTS_MAX) {
             add_discount(
                 &mut reading,
@@ -199,6 +200,7 @@ impl<'r> Sheet<'r> {
                         .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
                         .any(|other| reference(&text[other.place.end..]).is_some())
                 };
+
                 (words <= HEADING_WORDS_MAX && (!is_vague || words <= 2 || has_number()))
                     .then_some(Subtype::Reminder)
             }
@@ -293,6 +295,7 @@ impl<'r> Sheet<'r> {
             .chain(self.labelled(Role::OtherDay))
             .map(|it| it.row)
             .collect();
+
         let rows = self
             .rows
             .iter()
@@ -352,6 +355,7 @@ impl<'r> Sheet<'r> {
             .iter()
             .flatten()
             .filter_map(|cell| company(&cell.text));
+
         let first = self
             .rows
             .first()?
@@ -363,6 +367,7 @@ impl<'r> Sheet<'r> {
                     && !first.contains(|letter: char| letter.is_ascii_digit() || letter == ':')
                     && labels::find(first).is_empty()
             });
+
         named
             .find(|name| !buyers.contains(name))
             .or(first.map(str::to_owned))
@@ -461,6 +466,7 @@ fn reference(text: &str) -> Option<String> {
     let is_number = word.contains(|letter: char| letter.is_ascii_digit())
         && !is_day
         && values::amounts(word).is_empty();
+
     // A long number is often printed in groups of three digits.
     let is_digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
     let groups = words.take_while(|group| {

@@ -224,6 +224,7 @@ pub(super) fn find(line: &str) -> Vec<String> {
             .unwrap_or_default()
             .to_ascii_uppercase();
         let length = length_in(&country);
+
         // Words pass the check once in 97 times, so small letters count only where the shape rules
         // most of them out.
         let is_any_case = length.is_some() && groups[first].len() >= 4;
@@ -231,6 +232,7 @@ pub(super) fn find(line: &str) -> Vec<String> {
             .iter()
             .take_while(|group| is_any_case || !group.contains(char::is_lowercase));
         let mut joined = String::new();
+
         // A SEPA creditor's identifier looks alike, and has ZZZ behind its check digits.
         parts.take(*LENGTHS.end()).find_map(|group| {
             joined.push_str(group);

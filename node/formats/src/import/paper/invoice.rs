@@ -69,10 +69,12 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         .ok()
         .filter(|document| document.broken_at.is_none())?;
     let mut root = document.root();
+
     // Peppol's network delivers an invoice in this envelope.
     if root.name() == "StandardBusinessDocument" {
         root = root.children().last()?;
     }
+
     let is_cii = root
         .children()
         .any(|child| child.name().ends_with("ExchangedDocument"));
@@ -83,6 +85,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         "Invoice" | "CreditNote" => (Format::Ubl, ubl(root)),
         _ => return None,
     };
+
     if reading.amount?.is_negative() {
         // By the standard, a negative credit note asks for money. Many programs mean a plain credit
         // by it.
@@ -92,10 +95,12 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         reading.amount = reading.amount.map(Decimal::negated);
         reading.payable = reading.payable.map(Decimal::negated);
     }
+
     // A final invoice names those of its prepayments, which stay debts of their own.
     if reading.category == Category::Bill && reading.subtype.is_none() {
         reading.refers_to = None;
     }
+
     let cells = |line: Tree<'_>| {
         LINE_CELLS.map(|names| {
             line.all(names)
@@ -113,6 +118,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
     let words = words
         .filter(|words| !items.contains(words))
         .map(str::to_owned);
+
     for line in lines
         .iter()
         .map(|cells| cells.join("\t"))
@@ -123,6 +129,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
             reading.text.extend([line.as_str(), "\n"]);
         }
     }
+
     Some((
         format,
         Reading {
@@ -149,6 +156,7 @@ fn cii(root: Tree<'_>) -> Reading {
     let (amount, total_currency) = money(sums, "GrandTotalAmount", currency);
     let payable = money(sums, "DuePayableAmount", currency).0;
     let prepaid = money(sums, "TotalPrepaidAmount", currency).0;
+
     // Terms with a discount name the last day of the discount, and not the day on which the bill is
     // due.
     let has_discount = |terms: &&Tree<'_>| {
@@ -188,6 +196,7 @@ fn cii(root: Tree<'_>) -> Reading {
             .any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
         ..Reading::default()
     };
+
     for terms in &terms {
         let discount = terms.child("ApplicableTradePaymentDiscountTerms");
         let until = reading
@@ -219,6 +228,7 @@ fn ubl(root: Tree<'_>) -> Reading {
         .copied()
         .chain(root.all(&["PaymentTerms"]))
         .map(|it| it.child("PaymentDueDate"));
+
     let mut reading = Reading {
         subtype: subtype(root.child("InvoiceTypeCode")),
         refers_to: text(
@@ -253,6 +263,7 @@ fn ubl(root: Tree<'_>) -> Reading {
             .any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
         ..Reading::default()
     };
+
     for terms in root.all(&["PaymentTerms"]) {
         let until = day(terms.child("SettlementPeriod").child("EndDate").own_text());
         add_stated_discount(
@@ -321,6 +332,7 @@ fn money(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Op
     let Some(sum) = stated.min_by_key(is_foreign) else {
         return (None, None);
     };
+
     let own = Some(sum.attribute("currencyID")).filter(|own| !own.is_empty());
     (
         plain_number(sum.own_text()),

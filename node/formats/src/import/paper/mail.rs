@@ -98,6 +98,7 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stoppe
     for file in &mut all.files {
         file.bytes = stream.bytes(PAPER_MAX_BYTES)?;
     }
+
     stream.end()?;
     Ok(Unwrapped {
         reading: Reading {
@@ -132,11 +133,13 @@ impl Unwrapped {
         let Some(mail) = mime::parse(bytes) else {
             return Self::closed();
         };
+
         let subject = label(mail.subject().unwrap_or_default());
         let [plain, html] = mime::versions(&mail).map(|text| {
             guess::mail::reading(&subject, &text[..text.floor_char_boundary(TEXT_MAX_BYTES)])
                 .checked()
         });
+
         // The plain version often only points to the other.
         let reading = if plain.amount.is_none() && html.amount.is_some() {
             html
@@ -224,6 +227,7 @@ impl Unwrapped {
         {
             return Some(());
         }
+
         for index in 0..archive.len().min(MEMBERS_MAX) {
             let member = archive.by_index(index).ok()?;
             let name = String::from_utf8_lossy(member.name_raw()).into_owned();

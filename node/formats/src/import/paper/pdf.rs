@@ -27,6 +27,7 @@ pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
     if document.is_encrypted() {
         return;
     }
+
     let carried = carried(&document);
     carried.iter().cloned().for_each(&mut *found);
     let mut tell = |rows: &[rows::Row]| match carried.clone() {
@@ -38,10 +39,12 @@ pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
         None => found(guess::reading(rows)),
     };
     let mut rows = Vec::new();
+
     for (number, id) in document.get_pages().into_iter().take(PAGES_MAX) {
         if number == 2 {
             tell(&rows);
         }
+
         let mut page = PdfPage::default();
         // After a fault, the letters that came before it still count.
         let _ = catch_unwind(AssertUnwindSafe(|| {

@@ -53,6 +53,7 @@ impl PdfPage {
                 .then(other.height.total_cmp(&one.height))
         });
         let mut lines: Vec<Vec<Letter>> = Vec::new();
+
         for letter in self.0 {
             let is_level = |first: &Letter| {
                 let gap = ROW_GAP * first.cell.size.min(letter.cell.size);
@@ -63,6 +64,7 @@ impl PdfPage {
                 _ => lines.push(vec![letter]),
             }
         }
+
         lines
             .into_iter()
             .map(cells)
@@ -90,6 +92,7 @@ impl OutputDev for PdfPage {
             (false, _, false) => (3, -at.m32, at.m31),
         };
         let right = left + width * size.abs() * along.hypot(across);
+
         // This splits ligatures, and turns the blanks within French numbers into plain ones.
         let text = text.nfkc().filter(|letter| !letter.is_control()).collect();
         let cell = Cell {
@@ -145,6 +148,7 @@ fn cells(mut line: Vec<Letter>) -> Row {
             after_blank |= letter.left - last_left > WORD_GAP * letter.size;
             continue;
         }
+
         let is_overprinted =
             letter.left - last_left < OVERPRINT_GAP * letter.size && letter.right > letter.left;
         last_left = letter.left;

@@ -29,6 +29,7 @@ impl Blocks {
             self.blocks
                 .push(Vec::with_capacity(bytes.len().max(BLOCK_BYTES)));
         }
+
         let block = self.blocks.len() - 1;
         let [number, start, length] = [block, self.blocks[block].len(), bytes.len()]
             .map(|number| u32::try_from(number).expect("no record of a file has four gigabytes"));

@@ -95,10 +95,12 @@ impl Words {
             Some(about) => self.put_word(to, about),
             None => put_number(to, NONE),
         }
+
         match &identity.given {
             Some(given) => put_spelled(to, given),
             None => put_number(to, NONE),
         }
+
         self.put_key(to, record.id.as_str());
         put_number(to, identity.likely.len());
         identity.likely.iter().for_each(|key| self.put_key(to, key));
@@ -163,6 +165,7 @@ impl Words {
         for _ in 0..count {
             likely.push(self.take_text(from)??.into_owned());
         }
+
         Some(ImportItem {
             record: RecordPath {
                 kind: Kind::parse(&kind).ok()?,
@@ -203,6 +206,7 @@ impl Words {
         let Some(gap) = word.bytes().position(|byte| char::from(byte) == GAP) else {
             return Some(Some(word.into()));
         };
+
         let mut text = String::with_capacity(word.len() + 2 * DIGEST_BYTES);
         text.push_str(&word[..gap]);
         HEXLOWER.encode_append(from.split_off(..DIGEST_BYTES)?, &mut text);
@@ -226,6 +230,7 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
     if text.contains(GAP) {
         return None;
     }
+
     let start = end - 2 * DIGEST_BYTES;
     let mut digest = [0; DIGEST_BYTES];
     HEXLOWER

@@ -32,6 +32,7 @@ impl Records {
         if frame.len() - rest.len() > HEAD_MAX_BYTES {
             return Err(Stopped::Output);
         }
+
         let check = |value: Value| {
             count += 1;
             if count > FIELDS_PER_RECORD_MAX {
@@ -51,6 +52,7 @@ impl Records {
         if !budget.takes_record(&item) || self.len() == RECORDS_MAX {
             return Err(Stopped::Output);
         }
+
         self.rows.push(frame);
         Ok(())
     }

@@ -76,6 +76,7 @@ impl<'b> Cards<'b> {
         if self.at >= self.body.len() {
             return None;
         }
+
         let start = self.at;
         let end = self.body[start..]
             .iter()
@@ -106,6 +107,7 @@ impl<'b> Cards<'b> {
                 });
             }
         };
+
         while let Some((number, start, end)) = self.line() {
             let line = &body[start..end];
             if let Some(open) = &mut open
@@ -116,6 +118,7 @@ impl<'b> Cards<'b> {
                 open.in_agent &= !is_mark(line, b"END");
                 continue;
             }
+
             if is_mark(line, b"END") {
                 close(&mut lines, &mut open);
                 if lines.len() > PROPERTIES_PER_CARD_MAX {
@@ -127,6 +130,7 @@ impl<'b> Cards<'b> {
                 }
                 return Piece::Card(Card { line: begin, lines });
             }
+
             if is_mark(line, b"BEGIN") {
                 if let Some(open) = &mut open
                     && is_empty_agent(&body[open.start..open.end])
@@ -138,6 +142,7 @@ impl<'b> Cards<'b> {
                 self.begun_at = Some(number);
                 break;
             }
+
             close(&mut lines, &mut open);
             if !line.trim_ascii().is_empty() {
                 let head = line.split(|byte| *byte == b':').next().unwrap_or_default();
@@ -150,6 +155,7 @@ impl<'b> Cards<'b> {
                 });
             }
         }
+
         Piece::Broken {
             line: begin,
             why: Reason::CardCutOff {},
@@ -164,6 +170,7 @@ impl<'b> Iterator for Cards<'b> {
         if let Some(begin) = self.begun_at.take() {
             return Some(self.card(begin));
         }
+
         let mut stray: Option<(u64, u64)> = None;
         let outside = |(line, lines): (u64, u64)| Piece::Broken {
             line,

@@ -82,12 +82,14 @@ impl Charset {
         if let Some(wide) = self.wide() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
         }
+
         let as_utf_8 = String::from_utf8_lossy(bytes);
         let count = |is: fn(&char) -> bool| as_utf_8.chars().filter(is).count();
         let broken = count(|letter| *letter == char::REPLACEMENT_CHARACTER);
         if broken == 0 || count(|letter| !letter.is_ascii()) > 2 * broken {
             return as_utf_8.into_owned();
         }
+
         let of_file = if self.of_file == UTF_8 {
             WINDOWS_1252
         } else {
@@ -132,6 +134,7 @@ impl Property {
             },
         );
         let ends_in_label = parameters.last().is_some_and(|last| last.name == "LABEL");
+
         if name == "ADR" && ends_in_label && !unfolded[..colon].ends_with(b"\"") {
             // The address label contains a colon that should have been quoted.
             let first_part = unfolded[colon + 1..]
@@ -150,6 +153,7 @@ impl Property {
                 },
             );
         }
+
         let value = if name == "AGENT" {
             raw[self::colon(raw)? + 1..].to_vec()
         } else {
@@ -163,6 +167,7 @@ impl Property {
             named: named.filter(|named| *named != UTF_8),
             of_file,
         };
+
         Some(Self {
             name,
             group,
@@ -242,15 +247,18 @@ impl Property {
             self.charset.decode(&self.value)
         );
         let card = format!("BEGIN:VCARD\r\nVERSION:{version}\r\n{line}\r\nEND:VCARD\r\n");
+
         // Files are untrusted, so a panic in the parser must lose only this property.
         let entry = catch_unwind(|| Parser::new(&card).entry()).ok()?;
         let Entry::VCard(card) = entry else {
             return None;
         };
+
         let values = card.entries.into_iter().nth(1)?.values;
         if self.separator().is_some() {
             return Some(Content::Parts(values.into_iter().map(part).collect()));
         }
+
         let mut values = values.into_iter();
         match (values.next(), values.next()) {
             (Some(VCardValue::Text(text)), None) => Some(Content::Text(text.replace("\r\n", "\n"))),
@@ -277,6 +285,7 @@ impl Property {
             .or_else(|_| BASE64_NOPAD.decode(&digits))
             .ok()?;
         let is_text = !matches!(&*self.name, "PHOTO" | "LOGO" | "SOUND" | "KEY");
+
         match String::from_utf8(bytes) {
             Ok(text) if is_text => Some(Content::Text(text)),
             Ok(text) => Some(Content::Bytes {
@@ -322,6 +331,7 @@ impl Property {
             };
             parts.last_mut().expect("there is always one").push(byte);
         }
+
         let mut parts = parts
             .into_iter()
             .map(|part| self.charset.decode(&part).replace("\r\n", "\n"));
@@ -356,6 +366,7 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
     let (group, name) = name.rsplit_once('.').map_or((None, name), |(group, name)| {
         (Some(group.to_lowercase()), name)
     });
+
     let parameter = |parameter: &str| {
         let (name, value) = parameter.split_once('=').unwrap_or(("TYPE", parameter));
         let name = name.trim().to_ascii_uppercase();
@@ -366,6 +377,7 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
         );
         (!carries && !value.is_empty()).then_some(Parameter { name, value })
     };
+
     (
         group,
         name.trim().to_ascii_uppercase(),
@@ -417,6 +429,7 @@ pub(super) fn soft_breaks(raw: &[u8]) -> (usize, usize) {
     if colon(raw).is_none_or(|colon| Carrier::of(&raw[..colon]) != Carrier::QuotedPrintable) {
         return (0, 0);
     }
+
     let lines = raw
         .split(|byte| *byte == b'\n')
         .map(|line| line.strip_suffix(b"\r").unwrap_or(line));

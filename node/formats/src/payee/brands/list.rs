@@ -81,6 +81,7 @@ impl Alias {
         };
         let words = without_opening(&words);
         let last_word_bytes = words.last().map_or(0, String::len);
+
         Self {
             key: words.concat(),
             brand,
@@ -137,6 +138,7 @@ impl Lists {
             let known = domains.entry(domain).or_insert(Some(brand));
             *known = known.filter(|known| known.name == brand.name);
         }
+
         domains.extend(
             own_domains
                 .into_iter()
@@ -179,11 +181,13 @@ fn read(
             name,
             category: category::named(category),
         };
+
         for (position, part) in line.split("; ").enumerate() {
             if let Some(domain) = part.strip_prefix('@') {
                 domains.push((domain, brand));
                 continue;
             }
+
             let alias = Alias::new(part, brand, origin, countries);
             match known(&alias) {
                 Some(known) if position == 0 => brand = known.brand,
@@ -201,6 +205,7 @@ fn read(
             }
         }
     }
+
     aliases.sort_by(|one, other| one.key.cmp(&other.key));
     (aliases, domains)
 }

@@ -34,6 +34,7 @@ fn the_lists_are_well_formed() {
             .chain(&LISTS.open)
             .all(|alias| alias.key.len() >= 2)
     );
+
     let is_registered = |domain: &&&str| crate::text::registered_domain(domain) == Some(**domain);
     assert_eq!(
         LISTS

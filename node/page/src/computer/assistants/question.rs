@@ -66,6 +66,7 @@ pub fn screen(
         count = ask.selectors.len(),
         minutes
     );
+
     context.question(Tab::Companies, &title).show(html! {
         (back("/", "page-place-today"))
         (heading(title, goes_to(runs_at)))
@@ -164,6 +165,7 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
     if detail.ask.state != AskState::Open || detail.agent.is_none() {
         return Ok(go(Url::new("/asks").part(&id)));
     }
+
     if sent.all("lend").is_empty() {
         return screen(
             &context,
@@ -171,11 +173,13 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
             Some((&sent, say("page-ask-nothing-ticked"))),
         );
     }
+
     if let Some(end) = longer(&detail)
         && sent.one("span") == "longer"
     {
         return once_more(&context, &detail, &sent, end, None);
     }
+
     let until = time_text::parse_rfc3339(sent.one("until"));
     let answer = AnswerAsk::new(id)
         .only(to_texts(sent.all("lend")))
@@ -183,6 +187,7 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
     let Err(error) = context.call_proved(answer, sent.exact("pass")).await else {
         return Ok(context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"));
     };
+
     let mistake = wrong(&context, &error)?;
     match until {
         Some(end) => once_more(&context, &detail, &sent, end, Some(mistake)),

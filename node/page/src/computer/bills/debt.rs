@@ -63,6 +63,7 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
             div.small.soft { (day) (more) }
         }
     };
+
     let papers = one.papers.iter().map(|paper| {
         let link = (paper.document != one.document).then(|| path(&paper.document));
         let file = html! { @if let Some(name) = &paper.file_name { " · " (bdi(name)) } };
@@ -85,6 +86,7 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
             ),
         )
     });
+
     html! {
         @if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
             section.part #papers {
@@ -110,6 +112,7 @@ pub(super) fn text(one: Worded<'_>) -> Markup {
         .flat_map(|text| text.lines())
         .filter(|line| !line.trim().is_empty())
         .collect_vec();
+
     html! {
         @if !lines.is_empty() || one.original.is_some() && !one.from_shop {
             section.part #paper {

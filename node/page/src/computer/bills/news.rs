@@ -31,6 +31,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .map(|one| Worded::new(one, &locale))
         .sorted_by_cached_key(|bill| bill.due_day())
         .collect_vec();
+
     // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders
     // share one turn.
     doubtful.sort_by_key(|bill| &bill.received);
@@ -50,6 +51,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
     let mut more_due = Vec::new();
     let mut more_new = Vec::new();
+
     for bills in [&sound, &doubtful] {
         let mut due = 0;
         let mut new = 0;
@@ -69,6 +71,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
         }
     }
+
     let waiting = sound
         .iter()
         .chain(&doubtful)
@@ -82,6 +85,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     } else {
         "documents-news-more-due"
     };
+
     for (bills, rank, title, line, link) in [
         (more_due, Rank::Due, due_title, "documents-news-see", DUE),
         (
@@ -143,6 +147,7 @@ fn other_item(one: &Worded<'_>) -> Option<Item> {
     let item = Item::new(rank, one.say(title), one.path(), line)
         .cause(one.left.as_text())
         .done_as("page-today-ignore");
+
     Some(
         if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
             item
@@ -173,6 +178,7 @@ fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
         .filter(|bill| bill.due_day() < Some(today))
         .count();
     let unchecked = doubtful.iter().filter(is_owed).count();
+
     let line = html! {
         @if !to_pay.is_empty() { (msg!("documents-week-pay", amount = total(&to_pay), count = to_pay.len())) " " }
         @if late > 0 { (msg!("documents-week-late", count = late)) " " }
@@ -269,6 +275,7 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
         ),
         _ => (Rank::NewBill, "documents-news-due", None),
     };
+
     let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line())
         .deadline(days_left(bill).and(bill.due_day()))
         .money(if bill.state == BillState::Paid {
@@ -279,9 +286,11 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
         .cause(bill.warning_ids().join(" "))
         // "Done" could be taken for "paid".
         .done_as("page-today-ignore");
+
     if let Some(amount) = bill.shown(owed_field(bill)) {
         item = item.end(bold(amount.render()));
     }
+
     if is_to_pay(bill) {
         item = item.lasting().action_form(html! {
             form method="post" action=(reader.to(bill.path() + "/paid")) {
@@ -290,6 +299,7 @@ fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
             }
         });
     }
+
     match notice {
         // A notification has no room for a warning, so a bill with one gets none.
         _ if !bill.warnings.is_empty() => item.doubtful(),

@@ -36,6 +36,7 @@ pub fn card(
         _ => bold("wishes-page-terms-refused"),
     };
     let others = Vec::from_iter(offer.facts.iter().filter(|(name, _)| is_other(name)));
+
     html! {
         li.offer {
             div {
@@ -157,6 +158,7 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
         };
         say(msg!(id, number = figure))
     };
+
     let wanted = chain!(
         one.min.map(|min| bound("wishes-needs-min", min)),
         one.max.map(|max| bound("wishes-needs-max", max)),
@@ -206,6 +208,7 @@ fn learns(offer: &ComparedJson) -> Markup {
         count = seconds.div_ceil(each),
         unit = unit.to_owned()
     );
+
     html! {
         @if things.is_empty() {
             (say("wishes-page-learns-nothing"))

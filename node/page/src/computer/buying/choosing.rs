@@ -71,6 +71,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
         .with("offer", wanted.one("offer"))
         .with_some("terms", wanted.some("terms"));
     let title = msg!("wishes-page-choose-title", peer = from);
+
     context.question(Tab::Buy, &title).show(html! {
         (back(path(&id), "wishes-page-back"))
         // What the user agrees to must not change while they read it.
@@ -186,6 +187,7 @@ fn learned(preview: &ChoicePreviewJson) -> Markup {
     if !offer.asks.is_empty() && preview.introduced_as.is_none() && offer.requires.is_empty() {
         return Markup::default();
     }
+
     html! {
         section.part {
             @if offer.asks.is_empty() { p { (msg!("wishes-lends-nothing", from)) } }

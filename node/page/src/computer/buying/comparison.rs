@@ -40,6 +40,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     if asks_markets {
         comparison = context.call(CompareOffers::new(&id)).await?;
     }
+
     let last_asked = visits::note(&context.page, &comparison, asks_markets);
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
@@ -70,6 +71,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
         && shown
             .iter()
             .any(|offer| offer.checked_by.is(CheckedBy::Market));
+
     context.screen(Tab::Buy, &wish.text).show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -149,6 +151,7 @@ fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
             chosen,
         );
     }
+
     if let Some(best) = items.first()
         && let Some(saves) = &best.saves
         && wish.is_open()
@@ -166,6 +169,7 @@ fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
             saves = locale().money(saves.number, &saves.currency)
         ));
     }
+
     say(msg!(
         "wishes-page-count",
         count = items.iter().filter(|offer| !offer.current).count()

@@ -35,6 +35,7 @@ pub fn section(
         .copied()
         .min_by_key(|offer| offer.offer != context.query.one("chart"));
     let pair = Vec::from_iter(chain([base], other));
+
     let column = |place: usize| {
         let MonthCostJson {
             month: written,
@@ -62,6 +63,7 @@ pub fn section(
         .iter()
         .any(|month| month.partial)
         .then_some("wishes-page-chart-partial");
+
     let chart = Chart {
         caption: say_text("wishes-page-chart"),
         titles: [titles(&["month"]), names.clone()].concat(),
@@ -74,6 +76,7 @@ pub fn section(
         ),
         written: &|amount| locale().money(amount, &base.tariff.currency),
     };
+
     let link = |offer: &ComparedJson| {
         let url = path(&comparison.wish.intent).with("chart", &offer.offer);
         format!(

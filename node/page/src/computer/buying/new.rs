@@ -25,6 +25,7 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     {
         return Ok(context.tell(path(&wish.intent), "wishes-page-exists"));
     }
+
     let mine = own_details(&context).await?;
     let area = typed_area(own_detail(&mine, "country"))
         .map(|area| area.to_string())
@@ -58,6 +59,7 @@ async fn screen(
     let terms = sets
         .iter()
         .map(|set| (set.terms.as_str(), title(&set.terms, lang())));
+
     context.question(Tab::Buy, "wishes-page-new-title").show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -114,6 +116,7 @@ fn request(sent: &FormData) -> Result<AddWish, Mistake> {
     };
     let max = sent.some("max").map(most).transpose()?;
     let until = sent.some("until").map(until).transpose()?;
+
     Ok(AddWish {
         max,
         until,
@@ -139,6 +142,7 @@ fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
     let Some(from) = sent.some("from") else {
         return go(wish);
     };
+
     let currency = if sent.has("guessed") {
         sent.some("currency")
     } else {

@@ -31,6 +31,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             news.push(item.notice("wishes-page-notice-failed", "wishes-page-notice-line"));
             continue;
         }
+
         let comparison = reader
             .call(CompareOffers::new(&wish.intent).offline(true))
             .await?;
@@ -38,6 +39,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         if unseen.is_empty() {
             continue;
         }
+
         let sellers = unseen.iter().map(seller).sorted().dedup().collect_vec();
         let title = msg!(
             "wishes-page-news",
@@ -52,6 +54,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 .cause(unseen.iter().map(card_id).sorted().join(" "))
                 .action(&link, "wishes-page-compare-offers")
         };
+
         // The user waits for a quote. A standing offer is no reason to disturb them.
         news.push(if unseen.iter().any(|offer| offer.quote) {
             item(Rank::Waits).notice("wishes-page-notice", "wishes-page-notice-line")
@@ -59,6 +62,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             item(Rank::Dearer)
         });
     }
+
     news.extend(wishes.iter().filter_map(|wish| next_step(reader, wish)));
     Ok(news)
 }
@@ -74,6 +78,7 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
         let title = say_about("wishes-page-waiting", peer);
         return Some(Item::new(Rank::Ends, title, link, standing(wish)).cause(&choice.offer));
     }
+
     let old = switch
         .replaces
         .as_ref()
@@ -104,6 +109,7 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
         }
         SwitchStage::Done | SwitchStage::Dropped => return None,
     };
+
     let finish = html! {
         form method="post" action=(reader.to(path(&wish.intent).word("switch"))) {
             button.plain name="stage" value=(next.as_str()) { (say(button)) }

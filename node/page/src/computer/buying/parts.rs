@@ -153,6 +153,7 @@ impl<'f> Form<'f> {
                 wrong: String::new(),
             };
         };
+
         context.said = Some(late(said));
         Self {
             typed,

@@ -54,6 +54,7 @@ async fn first_step(
     } else {
         "wishes-page-ask-title"
     };
+
     context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&comparison.wish.text)))
         (heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
@@ -177,6 +178,7 @@ async fn send(
         let preview = context.try_call(PreviewWish::new(id, body)).await?;
         return Ok(second_step(context, id, sent, &preview).await);
     }
+
     let Some(who) = who else {
         let wish = context.try_call(PublishWish::new(id, body)).await?;
         return Ok(match wish.markets.is_empty() {
@@ -187,6 +189,7 @@ async fn send(
             ),
         });
     };
+
     let sent = context.try_call(SendWish::new(id, body)).await?;
     Ok(match (sent.letter, sent.told.first()) {
         (Some(written), _) => {
@@ -221,6 +224,7 @@ async fn second_step(
     let button = |step: &str, id: &str, is_second: bool| {
         html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
     };
+
     context.question(Tab::Buy, msg!(title, peer = to)).response(html! {
         (back(path(id), "wishes-page-back"))
         (headline(say_about(&title, to)))

@@ -36,6 +36,7 @@ pub async fn all(context: PageContext) -> PageResult {
             }
         }
     };
+
     context.screen(Tab::Buy, "wishes-page-sources").show(html! {
         (back("/buy", "page-place-buy"))
         (headline("wishes-page-sources"))
@@ -104,6 +105,7 @@ pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
         wanted.retain(|category| category != also);
         wanted.push(also.to_owned());
     }
+
     let (call, said) = match wanted.is_empty() {
         true => (UnfollowOffers::new(peer).to_call(), "wishes-unfollowed"),
         false => (
@@ -121,6 +123,7 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
     if !wish.is_open() {
         return Ok(Markup::default());
     }
+
     let followed = context.items(ListFollowed::new()).await?;
     let mut peers = context.items(ListPeers::new()).await?;
     let is_followed = |peer: &str| {
@@ -131,6 +134,7 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
     peers.retain(|one| {
         one.kind.is(NodeKind::Vendor) && one.state == PeerState::Paired && !is_followed(&one.peer)
     });
+
     Ok(html! {
         @if !peers.is_empty() {
             li {
@@ -169,6 +173,7 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
             }
         }
     };
+
     Ok(html! {
         section.part #offers {
             @if let Some(now) = &now {

@@ -30,6 +30,7 @@ pub async fn section(
     let Some((choice, switch)) = wish.chosen().zip(wish.switch.as_ref()) else {
         return Ok(Markup::default());
     };
+
     let contracts = context.call(ShowInsights::new()).await?.contracts;
     let stage = switch.stage.known().unwrap_or(SwitchStage::Done);
     let old = switch.replaces.as_ref();
@@ -39,6 +40,7 @@ pub async fn section(
     let button = |to: SwitchStage, id: &str| value_button("stage", to.as_str(), say(id));
     let undo = html! { button.plain name="stage" value=(SwitchStage::Chosen.as_str()) { (say("wishes-switch-undo")) } };
     let which = html! { (old_contract(old)) (correction(context, comparison, &contracts, old)) };
+
     Ok(html! {
         section.part #next {
             @match stage {
@@ -125,6 +127,7 @@ fn old_contract(old: Option<&OldContractJson>) -> Markup {
     let Some(old) = old else {
         return Markup::default();
     };
+
     let contract = html! {
         @if let Some(price) = &old.price {
             (payee_link(&old.company)) " (" (money(price, old.currency.as_text())) ")"
@@ -158,6 +161,7 @@ fn correction(
     let paid = contracts
         .iter()
         .sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
+
     let named = |one: &ContractJson| {
         format!(
             "{}, {}",
@@ -170,6 +174,7 @@ fn correction(
         current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from))),
         paid.map(|one| (one.record.as_str(), named(one))),
     ));
+
     let form = context.opened_form(
         path(&wish.intent).word("switch"),
         html! {

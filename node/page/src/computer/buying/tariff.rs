@@ -44,6 +44,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
             figure(number)
         }
     };
+
     let typed = match comparison
         .items
         .iter()
@@ -117,6 +118,7 @@ async fn screen(
         "wishes-page-type-title"
     };
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
+
     context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&wish.text)))
         (heading(title, "wishes-page-type-lead"))
@@ -162,6 +164,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let kwh = price("kwh", 6, "wishes-page-kwh-wrong")?;
     let off_peak = price("off_peak", 6, "wishes-page-kwh-wrong")?;
     let once = price("once", 2, "wishes-page-amount-wrong")?;
+
     let rates = match (&off_peak, sent.some("hours")) {
         (None, None) => Ok(Vec::new()),
         (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
@@ -172,9 +175,11 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
         (_, hours) => Rate::off_peak(hours, off_peak)
             .ok_or_else(|| Mistake::at("hours", "wishes-page-hours-wrong")),
     }?;
+
     if monthly.is_none() && kwh.is_none() && once.is_none() {
         return Err(Mistake::at("monthly", "wishes-page-price-wrong"));
     }
+
     let zone = if rates.is_empty() {
         None
     } else {
@@ -188,6 +193,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
         zone,
         rates,
     };
+
     Ok(OfferFile {
         name: Some(sent.one_or("name", from).to_owned()),
         price,
@@ -210,6 +216,7 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
         file.facts.extend(before.facts.clone());
         file.asks.clone_from(&before.asks);
     }
+
     let request = TypeOffer::new(&id, sent.one("from"))
         .file(file.to_json().to_string())
         .current(sent.has("current"));
@@ -220,6 +227,7 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
             return screen(context, &id, &sent, Some(mistake)).await;
         }
     };
+
     if let Some(before) = before.filter(|before| before.offer != kept.offer)
         && offers_here(&context, &id)
             .await?

@@ -23,6 +23,7 @@ pub fn form(context: &PageContext, comparison: &ComparisonJson, wrong: Option<&s
     if has_readings || !wish.is_open() || items.iter().all(|offer| offer.tariff.kwh.is_none()) {
         return Markup::default();
     }
+
     let known = typed_kwh.map(|kwh| kwh.to_string()).unwrap_or_default();
     let field = Field::text(
         "kwh",

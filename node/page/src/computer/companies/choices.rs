@@ -73,9 +73,11 @@ pub fn guesses(who: &Who) -> Markup {
         let from = say(msg!(from, name = who.legal_name.as_text()));
         all.push((who.email.as_text(), who.address.as_text(), from));
     }
+
     for email in who.claims.iter().filter_map(|claim| claim.email.as_deref()) {
         all.push((email, "", say("page-guess-mail")));
     }
+
     html! {
         @if !who.claims.is_empty() {
             @let senders = all_names(who.claims.iter().map(|claim| &claim.sender));
@@ -127,6 +129,7 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
         ("companies-contract-address", &who.contract_address),
         ("companies-number", &who.number),
     ];
+
     html! {
         section.part {
             (subheading("page-register-where"))

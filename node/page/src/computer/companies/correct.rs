@@ -103,6 +103,7 @@ fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
     if !one.guess.contracts.is_empty() {
         return html! {};
     }
+
     let is_said = one
         .corrections
         .iter()
@@ -186,6 +187,7 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
     let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else {
         return Ok(html! {});
     };
+
     let here = context.here.to_string();
     let payee = guess.payee.as_deref();
     let controls = html! {
@@ -197,6 +199,7 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
             button.plain name="payment" value=(id) { (say("corrections-for-one")) }
         }
     };
+
     Ok(html! {
         dl.record {
             @if let Some(payee) = payee {
@@ -221,6 +224,7 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
             .await?;
         return Ok(done(&context, &then, sentence(&locale(), &made), &[made]));
     }
+
     let payee = sent.one("payee");
     let request = match (
         category,
@@ -238,6 +242,7 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
         _ => return Ok(context.tell(&then, "corrections-unchanged")),
     };
     let one = context.call_or_back(request, &then).await?;
+
     Ok(match one.corrections.first() {
         Some(made) => done(
             &context,
@@ -261,6 +266,7 @@ async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResul
             .call(UndoCorrection::new(&removal.correction))
             .await?;
     }
+
     if context
         .call_or_none(ShowPayee::new(payee))
         .await?

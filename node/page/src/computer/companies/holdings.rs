@@ -22,6 +22,7 @@ async fn value_then(
     {
         return Ok((mail.to.clone(), false));
     }
+
     let since = time(&hold.since);
     let mut then = Vec::new();
     let mut is_former = false;
@@ -30,10 +31,12 @@ async fn value_then(
             then.push(field.clone());
             continue;
         }
+
         let mut versions = context
             .items_if_any(ReadHistory::new(&field.path).limit(1000))
             .await?;
         versions.sort_by_key(|version| version.version);
+
         // The company may be older than anything that the user typed into Allod.
         let version = versions
             .iter()
@@ -42,6 +45,7 @@ async fn value_then(
         is_former |= version.is_some_and(|version| version.value != field.value);
         then.extend(version.cloned());
     }
+
     let thing = of_fields(&locale(), &then).into_iter().next();
     Ok((
         thing.map(|thing| thing.value).unwrap_or_default(),

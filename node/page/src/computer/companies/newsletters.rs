@@ -41,6 +41,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
     if lists.is_empty() && one.mail.iter().all(|sender| sender.ads == 0) {
         return Ok(Markup::default());
     }
+
     let mut left = context.items(ListUnsubscribed::new()).await?;
     left.retain(|left| one.mail.iter().any(|sender| sender.sender == left.sender));
     lists.retain(|list| {
@@ -51,6 +52,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
         .iter()
         .any(|left| left.goes_on.is_some() && !left.objected);
     let has_no_way = lists.is_empty() && left.is_empty();
+
     Ok(html! {
         section.part {
             (subheading("unsubscribe-title"))

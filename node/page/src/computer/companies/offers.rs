@@ -36,6 +36,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                 !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one)
             });
         }
+
         let said = match wish.chosen() {
             Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => {
                 say("company-page-chosen")
@@ -44,10 +45,12 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
             _ if wish.sent_to.iter().any(is_its) => say("company-page-asked"),
             _ => continue,
         };
+
         lines.push(
             html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } },
         );
     }
+
     Ok(html! {
         @if !lines.is_empty() { section.part { (subheading("company-page-offers")) (ledger(lines, |line| line)) } }
     })

@@ -28,12 +28,14 @@ async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySec
         running = context.items_if_any(ListContracts::new()).await?;
         running.retain(|contract| one.is_called(&contract.group));
     }
+
     if one.requests > 0 {
         requests = context
             .all(ListRights::new().direction(RequestDirection::Out))
             .await?;
         requests.retain(|request| went_to(request, one));
     }
+
     Ok(CompanySections {
         notes: same::namesakes(one),
         above_loans: contracts::section(context, &running),
@@ -78,6 +80,7 @@ pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
     if let Some(peer) = one.who.peer.as_deref().filter(|peer| *peer != name) {
         return Ok(context.forward(company_path(peer)));
     }
+
     let told = Told::read(context).await?;
     told.update(&mut one);
     let sections = sections(context, &one).await?;

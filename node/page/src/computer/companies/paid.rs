@@ -29,6 +29,7 @@ pub async fn section(
     let Some(paid) = context.call_if_any(request()).await? else {
         return Ok(Markup::default());
     };
+
     let income = context
         .call_if_any(request().category("income"))
         .await?
@@ -41,6 +42,7 @@ pub async fn section(
                 .await?,
         );
     }
+
     let amount = all_of(paid.totals.iter().map(|total| {
         opens(
             &Period::default()
@@ -57,6 +59,7 @@ pub async fn section(
     } else {
         None
     };
+
     Ok(html! {
         @if let Some(year) = first_year {
             section.part #paid {

@@ -69,10 +69,12 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     if let Some(into) = wanted.some("into") {
         return preview(&context, &one, into).await;
     }
+
     let id = &one.who.id;
     let words = wanted.one("q");
     let mut others = context.items(ListCompanies::new()).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
+
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
         let is_new = |named: &CompanyJson| {
@@ -84,6 +86,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
         let named = context.call_if_any(any(words)).await?.filter(is_new);
         others.extend(named);
     }
+
     let own = key(&one.who.company);
     let shared = |name: &str| {
         key(name)
@@ -94,6 +97,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     };
     others.sort_by_cached_key(|other| Reverse(shared(&other.who.company).max(1)));
     let title = say_text(msg!("page-same-title", name = &one.who.company));
+
     context.question(Tab::Companies, &title).show(html! {
         (back(screen_of(&one), bdi(&one.who.company)))
         div.top {
@@ -123,6 +127,7 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
             same_path(id),
         )
         .await?;
+
     context.question(Tab::Companies, "page-same-ask").show(html! {
         (back(same_path(id), "page-same-link"))
         (headline("page-same-ask"))

@@ -97,6 +97,7 @@ fn part<'c>(
     };
     let all: Vec<_> = all.take(LISTED_MAX).collect();
     let (first, rest) = all.split_at(all.len().min(SHOWN));
+
     html! {
         @if !first.is_empty() {
             section.part {

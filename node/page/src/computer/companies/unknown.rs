@@ -64,6 +64,7 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     if answers.is_empty() {
         return Ok(context.tell(sent.then(), "corrections-unchanged"));
     }
+
     let made = context.items(AnswerUnknownPayees { answers }).await?;
     let said = msg!("corrections-unknown-saved", count = made.len());
     Ok(done(&context, &sent.then(), said, &made))

@@ -42,6 +42,7 @@ async fn record(context: PageContext, id: String, sent: FormData) -> PageResult 
     let Ok(is_over) = sent.one("over_18").parse::<bool>() else {
         return Ok(go(&here));
     };
+
     // One record for each day, so that the other button undoes a slip.
     let record = format!("{CHECK_KIND}/{}.{day}", peer.id);
     let fields: [(_, Value); 3] = [

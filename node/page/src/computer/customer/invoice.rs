@@ -59,6 +59,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
         }
         .checked(name == wrong)
     };
+
     let total_hint = if context.is_owner() {
         "page-serve-invoice-total"
     } else {
@@ -173,6 +174,7 @@ async fn give(
         .filter(|bytes| !bytes.is_empty());
     let invoice = read(&sent, original);
     let number = sent.one("number");
+
     let (wrong, why) = match invoice.fields() {
         Err(InvoiceError(wrong, _)) => {
             (wrong, late(say(format!("page-serve-invoice-bad-{wrong}"))))
@@ -200,6 +202,7 @@ async fn give(
             }
         },
     };
+
     // A browser forgets a chosen file.
     context.said = Some(
         html! { (why) @if original.is_some() && wrong != "original" { " " (say("page-serve-invoice-choose-again")) } },

@@ -43,6 +43,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
     if !has_content {
         return Markup::default();
     }
+
     html! {
         section.part #who {
             (subheading("page-serve-who"))
@@ -136,6 +137,7 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
     if to.is_empty() || sent.one("name") == peer.peer {
         return Ok(go(&here));
     }
+
     context
         .call_or_back(RenamePeer::new(&peer.id, to), &here)
         .await?;

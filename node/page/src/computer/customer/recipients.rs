@@ -82,6 +82,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     let Err(error) = context.try_call(new).await else {
         return Ok(context.done(HERE, msg!("recipients-added", name)));
     };
+
     context.said = Some(late(context.refusal(&error)?));
     screen(&context, &sent).await
 }
@@ -104,6 +105,7 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
         )
     };
     let all = RecipientJson::merged(&Vec::from_iter(loans.iter().copied().flat_map(live)));
+
     html! {
         @if !all.is_empty() {
             section.part #recipients {
@@ -139,6 +141,7 @@ async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult
         value: one.value,
         ..FieldJson::default()
     }));
+
     context.question(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
         div.top data-still { h1 { (msg!("recipients-values", name)) } }

@@ -40,6 +40,7 @@ async fn unconnected(context: PageContext, id: String) -> PageResult {
     if contact.first().is_none_or(|field| field.about.is_some()) {
         return Ok(nothing_there(context).await);
     }
+
     let name = shortened(&own_value(&contact, &format!("{ME}/name")).unwrap_or(id));
     context.screen(Tab::Customers, &name).show(html! {
         (back("/customers", "page-place-customers"))
@@ -53,6 +54,7 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
     let Some(first) = contact.first() else {
         return Markup::default();
     };
+
     // Under this path, a label does not repeat whose record it is.
     let unnamed = |field: &FieldJson| FieldJson {
         path: format!("{ME}/{}", parts(&field.path).2),
@@ -67,6 +69,7 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
         .filter(|selector| own_value(contact, selector).is_some())
         .unique()
         .collect_vec();
+
     html! {
         section.part #record {
             (subheading("customer-record-title"))
@@ -127,6 +130,7 @@ fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option
         let Some(value) = own_value(contact, &field.path) else {
             continue;
         };
+
         differs |= !is_same(
             parts(&field.path).2,
             &value,
@@ -137,6 +141,7 @@ fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option
             ..text_field(value)
         });
     }
+
     (
         of_fields(&locale(), &own).pop().map(|own| own.value),
         differs,
@@ -157,6 +162,7 @@ fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
                 .join(" "),
         )
     };
+
     match parts(lent).2 {
         _ if !is_mine(lent) && !is_only_for(lent) => None,
         "name" => value("name")

@@ -33,6 +33,7 @@ async fn show(context: PageContext) -> PageResult {
         .await?;
     waiting.retain(|one| !one.answers.is_empty());
     let count = sets.iter().filter(|set| set.accepted).count();
+
     context
         .screen(Tab::Settings, "page-serve-terms")
         .show(html! {

@@ -67,6 +67,7 @@ fn request(request: &DueRequestJson) -> Item {
     } else {
         (Rank::Due, "customers-request-due")
     };
+
     // The deadline is the last second of a day in UTC, which is the next day further east.
     let noon = due.before(Duration::from_secs(12 * 3_600));
     let line = say_text(msg!(id, day = locale().date(noon)));
@@ -80,6 +81,7 @@ fn request(request: &DueRequestJson) -> Item {
     )
     .deadline(locale().local_date(noon))
     .lasting();
+
     if due < now.after(NEAR) {
         item.notice("customers-request-notice", line)
     } else {
@@ -135,6 +137,7 @@ fn purges(held: &HeldPurgesJson) -> Item {
         systems = all_names(&held.systems),
         since = locale().since(since)
     );
+
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
     let line = html! { span data-wait[!is_stuck] { (why) } };
     let item = Item::new(Rank::Waits, title, "/customers", line).lasting();

@@ -46,6 +46,7 @@ pub(super) async fn show(context: PageContext) -> Response {
     if name(&context).is_none() {
         return go("/first/name");
     }
+
     let tried = context.page.kept::<Tried>();
     let content = match &*locked(&tried.0) {
         Some((_, preview)) => result(&context, preview),
@@ -55,6 +56,7 @@ pub(super) async fn show(context: PageContext) -> Response {
             (link_line("/first/passphrase", "page-first-try-skip"))
         },
     };
+
     let content =
         html! { (back("/first/name", "page-first-your-name")) (context.said_first()) (content) };
     super::screen("page-first-try", &content)
@@ -99,6 +101,7 @@ pub(super) async fn read(context: PageContext, form: Request) -> Response {
     let Some(name) = name(&context) else {
         return go("/first/name");
     };
+
     let upload = Upload::read(form).await;
     let tried = spawn_blocking(move || preview_of(&name, &upload).map(|preview| (upload, preview)))
         .await
@@ -132,6 +135,7 @@ fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
             _ => {}
         }
     }
+
     // The statements of an archive may overlap.
     records.sort_by(|one, other| one.record.cmp(&other.record));
     records.dedup_by(|one, other| one.record == other.record);

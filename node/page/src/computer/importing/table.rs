@@ -105,6 +105,7 @@ fn field(question: &Question, table: &Understood) -> Markup {
             } }
         } };
     }
+
     let is_several = question.topic == Topic::Out;
     // A column may answer the question about signs instead.
     let is_required = !is_several && question.topic != Topic::Signs;
@@ -130,6 +131,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
     else {
         return Ok(go("/import"));
     };
+
     let all = imports::questions(&table, lang());
     let (open, others): (Vec<_>, Vec<_>) = all
         .iter()
@@ -139,6 +141,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
     } else {
         "page-table-lead"
     };
+
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(msg!("page-table-title", file = &outcome.name), lead))
@@ -174,6 +177,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
     else {
         return Ok(go("/import/done"));
     };
+
     let mut map = map_of(&table);
     for question in imports::questions(&table, lang()) {
         let answers = sent.all(&question.topic.key());
@@ -181,6 +185,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
             imports::answer(&table, &mut map, question.topic, &answers);
         }
     }
+
     let map = map.to_text(&[]);
     let request = ImportFile::new().map(&map).ask(true).dry_run(true);
     let read = import_file(&context, request, outcome.name.clone(), bytes.clone())
@@ -190,10 +195,12 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         // A file that is no table has no rows to show.
         return import_again(&context, place, outcome, bytes, &map).await;
     }
+
     let here = path(place);
     let Some(table) = read.table else {
         return Ok(context.tell(&here, late(read.read.err().unwrap_or_default())));
     };
+
     let is_sure = table.understood.unsure.is_empty();
     keep(
         &context,
@@ -203,6 +210,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
             ..outcome
         },
     );
+
     Ok(if is_sure {
         go(format!("{here}/check"))
     } else {
@@ -223,6 +231,7 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     else {
         return Ok(go("/import/done"));
     };
+
     let here = path(place);
     let has_payments = is_payments(&map_of(&table));
     let other = if table.readings.is_empty() {
@@ -235,6 +244,7 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     } else {
         other
     };
+
     context.question(Tab::Data, "page-import-title").show(html! {
         (back(&here, "page-table-questions"))
         (heading(title, msg!("page-table-remembers", file = &outcome.name)))
@@ -279,6 +289,7 @@ async fn import_again(
         Ok(_) => next_of(&outcomes).replace(true),
         Err(_) => next_of(&outcomes),
     };
+
     let read = import_file(context, request.map(map), outcome.name, bytes)
         .await
         .map_err(|error| context.trouble(&error))?;

@@ -23,6 +23,7 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     else {
         return Ok(go("/import"));
     };
+
     let when = locale().when(&import.at);
     context.question(Tab::Data, "page-undo").show(html! {
         (back("/import", "page-import-title"))
@@ -45,6 +46,7 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
     if held.is_empty() {
         return Ok(context.done("/import", "page-undone-now"));
     }
+
     context.question(Tab::Data, "page-undo").show(html! {
         (back("/import", "page-import-title"))
         (heading("page-undo-held", "page-undo-held-how"))

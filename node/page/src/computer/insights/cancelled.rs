@@ -48,6 +48,7 @@ pub fn news(all: &[CancelledJson]) -> Vec<Item> {
                     .notice("insights-notice-debit", "insights-debit-check"),
             );
         }
+
         let is_ending = one.last_day.as_ref().is_some_and(|last| is_within(last, 0));
         let title = msg!("insights-cancelled", name = &one.company);
         let item =

@@ -102,6 +102,7 @@ impl Chart<'_> {
         let Some((least, most)) = known.clone().minmax().into_option() else {
             return Markup::default();
         };
+
         let y = |value| {
             AXIS - LOWEST_POINT
                 - share(
@@ -110,6 +111,7 @@ impl Chart<'_> {
                     TALLEST - LOWEST_POINT - 4,
                 )
         };
+
         let picture = html! {
             svg height="190" role="img" aria-label=(self.caption) {
                 @for (value, place) in known {
@@ -153,6 +155,7 @@ impl Chart<'_> {
                 .max()
                 .unwrap_or_default()
         };
+
         let Some((peak, most)) = self
             .columns
             .iter()
@@ -162,6 +165,7 @@ impl Chart<'_> {
         else {
             return Markup::default();
         };
+
         let percent = |columns| self.percent(columns);
         let height = |value| share(value, most.max(Decimal::ZERO), TALLEST).clamp(1, TALLEST);
         let bars = |place: usize, column: &Column| {
@@ -176,6 +180,7 @@ impl Chart<'_> {
                 }
             }
         };
+
         html! {
             svg height="190" role=(if links.is_empty() { "img" } else { "group" }) aria-label=(self.caption) {
                 @for (place, column) in self.columns.iter().enumerate() {

@@ -72,6 +72,7 @@ pub async fn all(context: PageContext) -> PageResult {
         count => msg!("insights-renew-soon", count),
     };
     let monthly = Found::of(&locale(), &all).map(|found| found.monthly());
+
     context.screen(Tab::Contracts, "contracts-place").show(html! {
         div.top {
             h1 { (title) }
@@ -161,6 +162,7 @@ fn outlook(contract: &ContractJson) -> Markup {
     } else {
         None
     };
+
     html! {
         p {
             (msg!(next, day = date(&contract.to)))

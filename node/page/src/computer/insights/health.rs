@@ -28,6 +28,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
                 .items,
         ));
     }
+
     measures.retain(|(_, sums)| !sums.is_empty());
     context
         .screen(Tab::Data, "insights-health-title")

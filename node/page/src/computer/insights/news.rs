@@ -55,6 +55,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         })
     };
     let mut news = Vec::new();
+
     for contract in overview
         .contracts
         .iter()
@@ -69,15 +70,18 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                 .notice("insights-notice", line),
         );
     }
+
     for rise in rises(reader, &overview.contracts) {
         news.push(rise.notice("insights-notice", "insights-notice-dearer"));
     }
+
     news.extend(super::cancelled::news(&overview.cancelled));
     news.extend(spending(&overview.week, &overview.refunded));
     let mut meters = overview
         .meters
         .iter()
         .filter(|meter| meter.group != "steps");
+
     // Old readings are only news where there is no other.
     if let Some(meter) = meters.find(|meter| news.is_empty() || is_within(&meter.last, STALE_DAYS))
     {
@@ -110,6 +114,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             .cause(&meter.last),
         );
     }
+
     news.extend(summary(&overview.contracts));
     Ok(news)
 }
@@ -127,6 +132,7 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
         .into_grouping_map()
         .sum();
     let mut items = Vec::new();
+
     if !sums.is_empty() {
         let amount = all_of(
             sums.into_iter()
@@ -138,6 +144,7 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
                 .map(|one| payee_link(&one.group)),
         );
         let line = msg!("insights-coming-week", amount, names);
+
         items.push(Item::new(
             Rank::Summary,
             "insights-coming",
@@ -145,6 +152,7 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
             line,
         ));
     }
+
     if let Some(next) = coming
         .iter()
         .find(|one| renews_within(&locale(), one, i64::MAX))
@@ -188,6 +196,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     };
     let title = msg!(id, amount, day = date(&first.to));
     let period = Period::of(first);
+
     let refund = |sum: &SumJson| {
         opens(
             &period.payments(&sum.unit).with("category", REFUNDS),
@@ -203,6 +212,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         }
         " " (link_to("/insights", "page-import-spending")) "."
     };
+
     if !is_within(&first.to, STALE_DAYS) {
         let line = html! { (title) ". " (line) };
         let item = Item::new(
@@ -226,11 +236,13 @@ fn renewal(contract: &ContractJson) -> Item {
             months
         )
     };
+
     let title = msg!(
         "insights-renews",
         name = &full_name(&locale(), contract),
         months
     );
+
     // Without its year, the last payment would seem to be on the day of the next.
     let line = on(
         "insights-renews-why",
@@ -267,6 +279,7 @@ fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
             amount = locale().money(more, &contract.unit)
         )))
     };
+
     risen
         .sorted_by_key(|contract| Reverse(&contract.since))
         .filter_map(item)

@@ -30,6 +30,7 @@ pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), P
     if context.query.has("skip") {
         return Ok(());
     }
+
     context
         .said
         .iter()
@@ -72,6 +73,7 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
             values: vec![periods.get(first).copied()],
         }
     };
+
     let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok())
         .take(count)
         .collect();
@@ -93,6 +95,7 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         note: (series.group == IN_BED).then(|| say_text("insights-in-bed-only")),
         written: &written,
     };
+
     if matches!(series.group, "weight" | "pulse") {
         chart.draw_points()
     } else {

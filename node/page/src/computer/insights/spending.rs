@@ -53,6 +53,7 @@ impl View {
                 last: months_before(first, -11),
             };
         }
+
         let first = first("month", "-01").unwrap_or(newest);
         let is_recent = (months_before(newest, 11)..=newest).contains(&first);
         let last = if is_recent {
@@ -105,6 +106,7 @@ impl Spending {
         let months: BTreeSet<Date> = chain!(&by_month, &earned, &others)
             .map(|sum| day(&sum.from))
             .collect();
+
         let view = View::read(
             context,
             months
@@ -115,6 +117,7 @@ impl Spending {
         let whole = |period: Period, of: &str, group: SumGroup| {
             period.list_sums().of(of).group(group).by(SumPeriod::Whole)
         };
+
         let pair = async |of| {
             let chosen = context
                 .items(whole(view.chosen, of, SumGroup::Category))
@@ -132,6 +135,7 @@ impl Spending {
         left_out
             .iter_mut()
             .for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
+
         // One more tells whether there are others, and one more may be the payments without a
         // payee.
         let wanted = shown_payees(context).end + 2;
@@ -164,6 +168,7 @@ impl Spending {
         for sum in chain!(&self.categories, &self.income, &self.left_out).flatten() {
             *counts.entry(&sum.unit).or_default() += sum.count;
         }
+
         let currencies = counts.keys().sorted_by_key(|unit| Reverse(counts[*unit]));
         html! {
             @if !self.is_empty() {
@@ -228,6 +233,7 @@ impl Spending {
                 .filter_map(|amounts| amounts[side])
                 .sum1::<Decimal>()
         };
+
         // A rare currency would otherwise have a title about nothing.
         let side =
             usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
@@ -283,6 +289,7 @@ impl Spending {
         if firsts.len() < 2 {
             return Markup::default();
         }
+
         // The newest month may be incomplete, so the average leaves it out.
         let is_whole = |first: &&Date| self.months.last() != Some(first);
         let whole: Vec<Decimal> = firsts
@@ -299,6 +306,7 @@ impl Spending {
         } else {
             "insights-average"
         };
+
         let chart = Chart {
             caption: say_text("insights-by-month"),
             titles: titles(&["month", "spent"]),
@@ -310,6 +318,7 @@ impl Spending {
             note: average.map(|average| say_text(msg!(note, amount = written(average)))),
             written: &written,
         };
+
         let links: Vec<Url> = firsts
             .iter()
             .map(|first| Period::month(*first).payments(unit))
@@ -373,6 +382,7 @@ impl Spending {
         let Some(most) = sums.first().map(|sum| number(&sum.value)) else {
             return Markup::default();
         };
+
         let row = |sum: &&SumJson| {
             let link = self
                 .view
@@ -388,6 +398,7 @@ impl Spending {
                 vec![opens(&link, locale().money(amount, &sum.unit))],
             )
         };
+
         let [caption, head] = match category {
             None => ["insights-by-company", "insights-column-company"],
             Some(_) => ["insights-by-payer", "insights-column-payer"],

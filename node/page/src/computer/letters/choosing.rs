@@ -31,6 +31,7 @@ pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
     let Some(id) = chosen.some("draft") else {
         return choose_company(&context).await;
     };
+
     let draft = load(&context, id).await?.proceeding;
     let contract = draft.notice.clone().unwrap_or_default();
     let number = match draft.move_notice() {
@@ -87,6 +88,7 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     if is_for(chosen, RightWord::Cancel) || chosen.has("notice") {
         return notice::form(context, chosen).await;
     }
+
     let card = own_details(context).await?;
     let found = match find_company(context, chosen.one("who")).await {
         Ok(found) => found,
@@ -112,6 +114,7 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         @if is_too_old { p { (say_about("letter-too-old", who)) } }
         @if peer.is_none() { (letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
     };
+
     Ok(choose_right(
         context,
         chosen,
@@ -137,6 +140,7 @@ fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup
     let laws = Law::value_variants()
         .iter()
         .map(|law| (law.word(), say(format!("letter-law-{}", law.word()))));
+
     html! {
         fieldset.part {
             (legend("letter-where"))
@@ -177,6 +181,7 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
         .unwrap_or(who);
     let right = chosen::<RightWord>(sent.one("right"))?;
     let text = sent.one("text");
+
     if company.is_some_and(|known| goes_over_allod(known, sent)) {
         match context
             .try_call(RequestRight::new(addressee, right).text(text))
@@ -188,6 +193,7 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
             other => return other,
         }
     }
+
     // A guess stays a guess unless the user chose it or typed an address.
     let [email, address] =
         ["email", "address"].map(|name| sent.some(name).map(|typed| typed.replace('\r', "")));
@@ -207,9 +213,11 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
             .who
             .id
     };
+
     if let Some(name) = sent.some("name") {
         context.try_call(set_own_detail("name", name)).await?;
     }
+
     let former = find_draft(context, sent.one("draft")).await?;
     let paths = match &former {
         Some(former) if former.right == right => texts(&former.paths),

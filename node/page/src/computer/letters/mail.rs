@@ -31,6 +31,7 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
         }
         answer => answer.map_err(|error| context.refused(&home, &error))?,
     };
+
     let said = if mailed.in_sent_folder {
         "letter-mail-sent"
     } else {
@@ -109,6 +110,7 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else {
         return html! {};
     };
+
     let in_doubt = if proceeding.is_in_doubt() {
         proceeding.mishap()
     } else {

@@ -41,6 +41,7 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
         ReplyKind::Reply => "letter-news-reply",
         _ => "letter-news-automatic",
     };
+
     let (rank, line) = match reply.kind {
         ReplyKind::Reply => (
             // A stranger must not push a bill out of sight.
@@ -105,6 +106,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .filter(|request| is_unsent(request))
         .map(|request| &request.who)
         .collect();
+
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
         let title = msg!("letter-drafts", count = unsent.len());
@@ -116,6 +118,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         )
         .cause(unsent.iter().join(" "))
     });
+
     // `mail` says what is known of an email that may be the answer.
     let item = |request: &RequestJson, mail: Option<&'static str>| {
         let next = request.next.as_ref()?;
@@ -141,6 +144,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();
             return Some(item.notice(title, "letter-next-send"));
         }
+
         let is_reminder = next.what == NextStep::Remind;
         let advice = match letter {
             Some(letter) if is_late || !is_reminder => wording::advice(letter, lang()),
@@ -152,6 +156,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             (mail, advice) => mail.map(say_text).into_iter().chain(advice).join(" "),
         };
         let item = Item::new(rank, title.render(), link, line.render()).cause(&next.what);
+
         // A day that a company has missed is no deadline of the user's.
         let due = letter.map_or_else(
             || locale().local_date(on),
@@ -162,6 +167,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             // "Done" could be taken for "sent".
             _ => item.done_as("page-today-ignore"),
         };
+
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
             Rank::Overdue if next.what != NextStep::Remind => item.notice(line, title),
@@ -170,6 +176,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ => item,
         })
     };
+
     let news = |request: &RequestJson| {
         let reply = request.letter.as_ref().and_then(reply_news);
         let is_replied_to = request
@@ -187,6 +194,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             None
         };
         let lost = request.letter.as_ref().and_then(lost_reply_news);
+
         // A reply takes the place of a far deadline. A near or late one stays in sight whatever
         // mail comes.
         [
@@ -195,6 +203,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             lost,
         ]
     };
+
     Ok(requests
         .iter()
         .flat_map(news)

@@ -71,6 +71,7 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
         running = context.items(ListContracts::new()).await?;
         running.retain(|contract| company.is_called(&contract.group));
     }
+
     match kind_of(chosen) {
         _ if is_for(chosen, RightWord::Rectify) => moved(context, chosen, &known.company, &card),
         Some(kind) => cancel(context, chosen, kind, &known, &running, &card).await,
@@ -103,6 +104,7 @@ fn which_kind(
         .contracts
         .iter()
         .any(|contract| contract.price == chosen.one("price"));
+
     context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).show(html! {
         (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to(PATH)) data-still {
@@ -163,6 +165,7 @@ async fn cancel(
     let rule = contracts::rule(&notice);
     let instead = contracts::instead(&notice);
     let is_paper = contracts::paper_ways(&notice).is_some();
+
     let peer = match company.peer.as_deref() {
         Some(peer) if !is_paper => {
             Some(context.peer(peer).await?).filter(|peer| !peer.needs_letters)
@@ -181,6 +184,7 @@ async fn cancel(
     let [street, postcode, city] =
         ["street", "postcode", "city"].map(|name| own_detail(card, name));
     let home = format!("{street}, {postcode} {city}");
+
     let (label, number) = match kind.is_tenancy() {
         true => ("letter-home", if street.is_empty() { "" } else { &home }),
         // The remembered number may be that of another contract with this company.
@@ -198,6 +202,7 @@ async fn cancel(
         .with_some("price", chosen.some("price"))
         .with_some("draft", chosen.some("draft"));
     let title = say_text(msg!("letter-cancel-title", peer = &company.company));
+
     context.question(Tab::Companies, &title).show(html! {
         (back(again, "letter-other-kind"))
         div.top data-still {
@@ -291,6 +296,7 @@ fn recipient(
         (language(chosen))
     };
     let to = if email.is_empty() { address } else { email };
+
     html! {
         (own_name(chosen, card))
         @if to.is_empty() { (fields) } @else {
@@ -308,6 +314,7 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
             context.call(set_own_detail(name, value)).await?;
         }
     }
+
     if sent.one("do") == "ask" {
         let kept = ["who", "kind", "price", "draft", "number"].into_iter();
         let next = kept.fold(
@@ -316,6 +323,7 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
         );
         return Ok(go(next));
     }
+
     match write(&context, &sent).await {
         Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
@@ -340,6 +348,7 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
         // The form for a tenancy has no field for it.
         noted.contract_email = (!email.is_empty() || !kind.is_tenancy()).then_some(email);
     }
+
     let noted_number = if kind.is_tenancy() {
         None
     } else {
@@ -353,6 +362,7 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
             .try_call(RequestRight::new(peer, RightWord::Cancel).text(number))
             .await;
     }
+
     let letter = |right| new_letter(&company.id, right, sent).number(number);
     let new = if is_for(sent, RightWord::Rectify) {
         letter(RightWord::Rectify)

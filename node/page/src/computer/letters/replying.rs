@@ -63,6 +63,7 @@ pub async fn preview(
             Err(error) => fault = Some(context.refusal(&error)?),
         }
     }
+
     let is_empty = draft.text.is_empty() && draft.files.is_empty();
     context.said = fault
         .or_else(|| is_empty.then(|| say_text("letter-own-empty")))
@@ -78,6 +79,7 @@ pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageR
     if let Some(format) = sent.some("format") {
         return download(&context, &id, draft, format).await;
     }
+
     let asked = SendReply::new(&id, draft.clone(), sent.one("fingerprint"))
         .from(sent.some("from"))
         .by_hand(by_hand);
@@ -116,6 +118,7 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
     if format != "eml" {
         return Ok(letter_format::download(&shown.letter, id, format, &[]));
     }
+
     let mut attached = Vec::new();
     for file in &shown.files {
         let bytes = letters::original(context.page.client(), &file.fingerprint).await;
@@ -124,6 +127,7 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
             bytes.map_err(|error| context.trouble(&error))?,
         ));
     }
+
     Ok(letter_format::attachment(
         &format!("{id}.eml"),
         "message/rfc822",
@@ -170,6 +174,7 @@ async fn screen(
         "letter-own-title"
     });
     let form = form(&context, &view, &draft, &shown);
+
     context.question(Tab::Companies, &title).show(html! {
         (back(path(id), "letter-back"))
         div.top data-still { h1 { (title) } p.lead { (name_link(crate::rights::company_of(&view), peer)) } }
@@ -254,6 +259,7 @@ fn ways(
         @if !missing.is_empty() { p.note { (msg!("letter-font-lacks", letters = missing)) } }
         div.actions { (value_button("by_hand", "yes", "letter-i-sent")) }
     };
+
     let fields = html! {
         (hidden_field("reply", &draft.reply)) (hidden_field("to", to)) (hidden_field("text", &draft.text))
         @for file in &shown.files { (hidden_field("attached", &file.fingerprint)) }

@@ -23,6 +23,7 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
             &[],
         ));
     }
+
     let company = companies::read(&context, who).await?.who;
     let file = |format| {
         Url::new("/terms/letter")

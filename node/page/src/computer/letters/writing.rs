@@ -62,6 +62,7 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
         StepKind::Reminder => below(view, "write?what=reminder"),
         _ => below(view, "write?what=complaint"),
     };
+
     let by_hand = html! {
         form.stack.unprinted action=(below(view, "sent")) {
             @if sendable.is_none() { (cautions(view, step)) }
@@ -89,6 +90,7 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
             (downloads(view, place, ""))
         }
     };
+
     screen(
         context,
         view,
@@ -111,6 +113,7 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
     if let Some(format) = sent.some("format") {
         return Ok(download(&view.proceeding, place, format));
     }
+
     let step = &view.proceeding.steps[place];
     let action = format!("{home}/{}", if view.over_allod { "write" } else { "step" });
     let controls = html! {
@@ -144,6 +147,7 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
             }
         }
     };
+
     Ok(screen(
         &context,
         &view,
@@ -222,6 +226,7 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
     if step.what == StepKind::Complaint {
         ways.reverse();
     }
+
     let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest());
     if let Some(paper) = paper {
         ways = paper
@@ -229,6 +234,7 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
             .map(|by| (*by, step.address.as_str()))
             .collect();
     }
+
     choice_group(
         "letter-how-out",
         html! {
@@ -324,6 +330,7 @@ pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageRe
     } else {
         "letter-send-now"
     });
+
     context.question(Tab::Companies, &title).show(html! {
         (back(format!("{home}/letter/{place}"), "letter-read"))
         div.top data-still {

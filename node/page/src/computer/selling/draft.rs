@@ -74,6 +74,7 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
         energy.rates = Rate::off_peak(sent.some("hours"), per_kwh("price-rates"))?;
         energy.zone = Some(sent.one("price-zone").into());
     }
+
     let fact = |fact: &facts::Fact| {
         let text = sent.some(&format!("facts-{}", fact.name))?;
         let written = amount(text);
@@ -85,6 +86,7 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
         };
         Some((fact.name.clone(), value))
     };
+
     let bounds = bounded(category).iter().filter_map(|answer| {
         let [min, max] = ["min", "max"].map(|bound| figure(&bound_name(*answer, bound)));
         (min.is_some() || max.is_some()).then(|| Criterion {
@@ -94,6 +96,7 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
             is: None,
         })
     });
+
     let ticked = ask_form::offered()
         .into_iter()
         .filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
@@ -161,6 +164,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         asks: file.asks,
         ..Rest::default()
     };
+
     for (name, amount) in [
         ("price-once", &price.once),
         ("price-monthly", &price.monthly),
@@ -170,6 +174,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
             form.push(name, selling::amount(lang(), amount));
         }
     }
+
     let ranges = price
         .rates
         .iter()
@@ -181,6 +186,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
     let is_shown = first.is_none_or(|first| {
         Rate::off_peak(hours.as_deref(), first.kwh.clone()).as_ref() == Some(&price.rates)
     });
+
     if !is_shown || category != Category::Energy && price.kwh.is_some() {
         rest.energy = Some(price);
     } else if let Some(first) = first {
@@ -188,10 +194,12 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         form.push("hours", hours.as_text());
         form.push("price-zone", price.zone.as_text());
     }
+
     for fact in facts::of(category) {
         let Some(value) = file.facts.get(&fact.name) else {
             continue;
         };
+
         let text = value
             .as_str()
             .map_or_else(|| value.to_string(), str::to_owned);
@@ -204,6 +212,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
             },
         );
     }
+
     let mut free = bounded(category).to_vec();
     for criterion in file.requires {
         let place = free
@@ -219,6 +228,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
             None => rest.requires.push(criterion),
         }
     }
+
     for (name, selectors) in ask_form::offered() {
         if selectors
             .iter()
@@ -264,6 +274,7 @@ mod tests {
                 });
                 let whole =
                     |file: &Value| write(&from_value(file, now(), &Defaults::default()).unwrap());
+
                 locale.sync_scope(|| {
                     let (sent, rest) = filled(
                         Category::Energy,

@@ -115,6 +115,7 @@ impl Form<'_> {
         let (answers, things): (Vec<_>, Vec<_>) = ask_form::offered()
             .into_iter()
             .partition(|(_, selectors)| selectors[0].starts_with("answer/"));
+
         html! {
             fieldset.part {
                 (legend("offers-form-asks"))
@@ -237,6 +238,7 @@ pub fn span(typed: &str) -> String {
     let Some(span) = time_text::parse_duration(typed) else {
         return typed.to_owned();
     };
+
     let units = [(365 * 86_400, "offers-years"), (86_400, "offers-days")];
     match units
         .into_iter()

@@ -58,6 +58,7 @@ fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
         .caveat("offers-chosen-next")
         .notice("offers-notice-chosen", "offers-notice-chosen-how")
     };
+
     if recent.len() > CHOICES_APART {
         return vec![item(
             recent.len(),
@@ -65,6 +66,7 @@ fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
             some_of(recent.iter().map(|choice| link(&choice.who))),
         )];
     }
+
     let one = |choice: &OwnChoiceJson| {
         item(1, choice, link(&choice.who))
             .action(customer_path(&choice.who.person), "offers-today-customer")

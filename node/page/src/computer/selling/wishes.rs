@@ -53,6 +53,7 @@ pub async fn list(context: PageContext, asked: FormData) -> PageResult {
     } else {
         "offers-wishes-title"
     };
+
     context
         .screen(Tab::Offers, "offers-place-wishes")
         .show(html! {
@@ -84,6 +85,7 @@ fn filters(asked: &FormData) -> Markup {
     });
     let sources = ["customers", "markets"]
         .map(|word| (word, say_text(format!("offers-from-{word}")).render()));
+
     html! {
         form.filters role="search" action=(WISHES) {
             (select("from").options(sources)) (select("category").options(categories))
@@ -174,6 +176,7 @@ async fn answering(
     for quote in &wish.quotes {
         quotes.push(fetch(context, quote).await?);
     }
+
     let fitting = Vec::from_iter(
         selling
             .standing

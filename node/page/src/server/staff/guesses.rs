@@ -51,6 +51,7 @@ impl Guesses {
         if Arc::strong_count(&held) > AT_ONCE + 1 || wait.is_some_and(|wait| now < last + wait) {
             return None;
         }
+
         if count == 0 && attempts.len() >= COUNTED_MAX {
             // The one with the fewest attempts goes, so that trying other names frees no name.
             let fewest = attempts
@@ -59,6 +60,7 @@ impl Guesses {
                 .map(|(key, _)| key.clone());
             fewest.and_then(|fewest| attempts.remove(&fewest));
         }
+
         attempts.insert(key, (count.saturating_add(1), now));
         Some(held)
     }
@@ -88,18 +90,21 @@ mod tests {
                 .count(),
             FREE as usize
         );
+
         (0..=COUNTED_MAX)
             .for_each(|other| drop(guesses.attempt(stranger, &other.to_string(), now)));
         assert!(
             guesses.attempt(stranger, " LEA", now).is_none()
                 && guesses.attempt(tablet, "lea", now).is_some()
         );
+
         let later = [1, 2, 3].map(|waits| {
             guesses
                 .attempt(stranger, "lea", now + WAIT_MIN * waits)
                 .is_some()
         });
         assert_eq!(later, [true, false, true]);
+
         let at_once = Vec::from_iter(
             (0..50).filter_map(|other| guesses.attempt(stranger, &format!("x{other}"), now)),
         );

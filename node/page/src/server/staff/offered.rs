@@ -25,6 +25,7 @@ pub fn only_for(role: Role, routes: &[String], screen: &str) -> String {
             .and_then(|path| route_of(routes, path))
             .is_some_and(|route| !roles::allows(role, &method, route))
     };
+
     let screen = replaced(screen, "form", |_, tag, _| {
         is_forbidden(tag, " action=\"").then_some("")
     });

@@ -66,6 +66,7 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
         id: "again".to_owned(),
         ..later(9, -30, None)
     };
+
     for (place, (papers, debits, expected)) in [
         (vec![first.clone(), copy], vec![], 100),
         (vec![first.clone(), correction.clone()], vec![], 130),
@@ -141,6 +142,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
         local: Some((Decimal::ONE_HUNDRED, "USD".to_owned())),
         ..converted.clone()
     };
+
     for (place, (paper, debits, expected)) in [
         (&first, vec![paid(5, 60, &number)], 40),
         (&first, vec![paid(5, 60, &number), paid(25, 40, &[])], 0),

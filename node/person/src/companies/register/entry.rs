@@ -78,6 +78,7 @@ impl Entry {
             self.guess.category.clone_from(&more.guess.category);
             self.guess.category_guessed = more.guess.category_guessed;
         }
+
         self.guess
             .contracts
             .extend(more.guess.contracts.iter().cloned());
@@ -96,6 +97,7 @@ impl Entry {
         if corrections.all().is_empty() {
             return;
         }
+
         let ids = self
             .keys
             .iter()
@@ -154,6 +156,7 @@ impl Entry {
             true => (String::new(), self.peer_ids().take(1).collect()),
             false => (self.first_name.clone(), Vec::new()),
         };
+
         Correction {
             id: String::new(),
             at: None,
@@ -282,6 +285,7 @@ impl Entry {
         if let Some(typed) = typed {
             return set(api, &typed.path, fields).await;
         }
+
         let (field, name, ending) = match self.keys.is_empty() {
             true => ("relationship", self.id(), "_peer"),
             false => ("name", self.first_name.clone(), ""),

@@ -27,6 +27,7 @@ pub fn place(name: &str) -> Option<(Manager, PathBuf)> {
             .config_dir()
             .join(format!("autostart/{name}.desktop")),
     );
+
     Some(if cfg!(target_os = "macos") {
         (
             Manager::Launchd,

@@ -53,6 +53,7 @@ impl Writer {
             &hex[20..],
         ]
         .join("-");
+
         Self {
             session: Session::new(target),
             id,
@@ -158,6 +159,7 @@ impl Shard {
         let Some(taken) = rows.first() else {
             return Ok(None);
         };
+
         let vault = self
             .database
             .opened("vault", self.number, taken)
@@ -191,6 +193,7 @@ impl Shard {
                 None => deleted.push(key),
             }
         }
+
         let sealed = |column, plain: &[u8]| {
             self.database
                 .secret
@@ -214,6 +217,7 @@ impl Shard {
         let parameters: Parameters<'_> = &[
             &shard, &writer.id, &next, &keys, &values, &deleted, &vault, &notice, &state,
         ];
+
         // The lease counts from the first attempt. A standby may have seen this position stand
         // still since then.
         let began = (Instant::now(), SystemTime::now());
@@ -248,12 +252,14 @@ impl Shard {
         let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
         let row = self.send_fenced(session, (id, *position), schema::READ, parameters)?;
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
+
         let found = || -> Result<Found, tokio_postgres::Error> {
             let column = |at| {
                 row.try_get::<_, Option<Vec<Vec<u8>>>>(at)
                     .map(Option::unwrap_or_default)
             };
             let mut rows = Vec::from_iter(column(0)?.into_iter().zip(column(1)?));
+
             // SQL promises no order within an aggregate.
             rows.sort_by(|one, other| one.0.cmp(&other.0));
             Ok(Found {
@@ -327,6 +333,7 @@ impl Shard {
             drop(session);
             sender.send(Fetch::new(&ranges, &row).ok()?).ok()
         };
+
         let _ = thread::Builder::new()
             .name("read-ahead".to_owned())
             .spawn(read);
@@ -355,6 +362,7 @@ impl Shard {
         );
         let value_max_bytes = i32::from(Fetch::VALUE_MAX_BYTES);
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
+
         send(&[
             &shard,
             &id,
@@ -379,6 +387,7 @@ impl Shard {
             if let Some(row) = self.send(session, sql, parameters)?.pop() {
                 return Ok(row);
             }
+
             let ended = match self.look_at_own() {
                 Err(DatabaseError::Damaged(what)) => Some(Ended::Damaged(what)),
                 Err(_) => None,
@@ -390,6 +399,7 @@ impl Shard {
                     (State::Ready | State::Filling, _) => Some(Ended::Fenced),
                 },
             };
+
             match ended {
                 Some(ended) => return Err(self.end(ended)),
                 None => session.close(),
@@ -426,6 +436,7 @@ impl Shard {
                     );
                 }
             }
+
             is_again = true;
             self.calls.retries.fetch_add(1, Ordering::Relaxed);
         }

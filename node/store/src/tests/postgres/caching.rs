@@ -17,6 +17,7 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
     for key in ["a1", "b1", "b2", "b3", "d1", "e1", "f1"] {
         former.commit(&put(key.as_bytes(), b"1")).unwrap();
     }
+
     let shard = site.writer();
     let mut store = PostgresStore::new(shard.clone());
     let read = |store: &PostgresStore| {
@@ -33,6 +34,7 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
         ((true, false, 3), 3)
     );
     assert_eq!(read(&store), (true, false, 3));
+
     let mut batch = put(b"b4", b"1");
     batch.put(b"d2".to_vec(), Vec::new());
     batch.put(b"z".to_vec(), Vec::new());
@@ -61,6 +63,7 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
         Vec::from_iter((0..=rng.below(3)).map(|_| [0, 1, 2, 9, 0xFD, 0xFF][rng.below(6)]))
     };
     let mut others = BTreeMap::new();
+
     for step in 0..6_000_u32 {
         let key = any_key(&mut rng);
         let value = step.to_be_bytes().to_vec();
@@ -101,6 +104,7 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
             }
         }
     }
+
     // Of about 4,600 reads, many were answered by the cache and many were not.
     assert!(
         (500..4_000).contains(&shard.calls().reads.load(Relaxed)),
@@ -139,6 +143,7 @@ fn no_statement_reads_the_whole_shard_when_the_table_has_grown_since_it_was_prep
         site.sql.run("INSERT INTO allod_store.sealed SELECT 0, int4send(n), '1' FROM generate_series(1, 20000) n");
         (1..=10).for_each(|round| work(round * 1_500));
         drop(store);
+
         // A connection reports its counts when it ends.
         let counted = |columns: &str| {
             let tables = "pg_stat_user_tables t JOIN pg_stat_user_indexes i USING (relid) WHERE t.relname = 'sealed'";

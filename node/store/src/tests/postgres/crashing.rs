@@ -75,6 +75,7 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
         }
         return;
     }
+
     let site = Site::new();
     let home = site.home();
     let mut rng = TestRng(0x2545_F491_4F6C_DD1D);

@@ -53,6 +53,7 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
             (rows, false),
             "{cut:?}"
         );
+
         proxy.set_down(false);
         commit.join().unwrap().unwrap();
         let at_least = first_was_sent.elapsed();
@@ -138,6 +139,7 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
             .run("SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
     };
     wait_for("absent");
+
     // The setting takes effect a moment later, so commits are made until one waits.
     let mut commit = commit_aside(&shard, Batch::new());
     let mut number = 0_u32;
@@ -154,6 +156,7 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
     until("the second attempt", || {
         commit.is_finished() || ![first.as_str(), ""].contains(&waiting().as_str())
     });
+
     // The leader has it, and everybody can read it there.
     assert_eq!(site.sql.run(ROWS), number.to_string());
     assert_eq!(

@@ -85,6 +85,7 @@ impl Shared {
                 let _ = client.shutdown(Shutdown::Both);
             });
             let mut bytes = [0; 16_384];
+
             while let (Ok(count @ 1..), false) =
                 (client.read(&mut bytes), self.is_down.load(SeqCst))
             {

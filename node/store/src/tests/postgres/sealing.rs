@@ -110,6 +110,7 @@ fn a_sealed_column_opens_in_no_other_row_or_column() {
         site.database.vault(1).err(),
         Some(DatabaseError::Damaged("vault"))
     );
+
     site.sql
         .run("UPDATE allod_store.shard SET vault = settings");
     assert_eq!(
@@ -127,9 +128,11 @@ fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
             .unwrap()
     };
     assert_eq!([put(0, b"one"), put(0, b"other")], [true, false]);
+
     site.sql
         .run("CREATE TABLE former AS TABLE allod_store.company");
     assert_eq!([put(1, b"two"), put(1, b"other")], [true, false]);
+
     let newer = |version| {
         site.database
             .company_rows(&BTreeMap::from([("keys".to_owned(), version)]))
@@ -140,6 +143,7 @@ fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
         ("keys", 2, &b"two"[..])
     );
     assert!(newer(2).unwrap().is_empty());
+
     site.sql
         .run("UPDATE allod_store.company SET value = (SELECT value FROM former)");
     assert_eq!(newer(1).err(), Some(DatabaseError::Damaged("company")));

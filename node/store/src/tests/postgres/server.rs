@@ -62,6 +62,7 @@ impl Server {
             .arg(programs)
             .arg(port.to_string())
             .current_dir(&place);
+
         #[cfg(unix)]
         {
             use std::os::unix::{fs::MetadataExt, process::CommandExt};
@@ -74,6 +75,7 @@ impl Server {
             // In a group of its own it outlives a Ctrl-C, and clears up.
             command.process_group(0);
         }
+
         let keeper = command
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())

@@ -33,6 +33,7 @@ fn a_race_of_standbys_has_one_winner() {
         });
         let winners = Vec::from_iter(standbys.iter().filter(|standby| standby.is_writer()));
         assert_eq!(winners.len(), 1, "round {round}");
+
         PostgresStore::new(winners[0].clone())
             .commit(&put(b"a", &[round]))
             .unwrap();
@@ -65,6 +66,7 @@ fn a_fenced_writer_neither_commits_nor_reads() {
             Err(Ended::Fenced.into()),
             "its cache answers"
         );
+
         former.release();
         assert_eq!(
             PostgresStore::new(next).get(b"a").unwrap().unwrap(),
@@ -116,6 +118,7 @@ fn the_time_of_an_outage_does_not_count_against_the_writer() {
         },
     );
     assert!(matches!(standby.watch(), Ok(Watched::Still)));
+
     proxy.set_down(true);
     assert!(matches!(standby.watch(), Ok(Watched::Unknown(_))));
     thread::sleep(takeover);
@@ -137,6 +140,7 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
         site.node_in(&copy, PATIENT).watch(),
         Ok(Watched::Still)
     ));
+
     drop(store);
     assert!(
         matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT)

@@ -65,6 +65,7 @@ fn planned(ours: &mut Ours, items: &[ImportItem], dry_run: bool) -> ImportPage {
     while !plan.is_ready() {
         plan = ours.does(plan).unwrap().unwrap();
     }
+
     let order = plan.into_order();
     ImportPage {
         items: order
@@ -138,6 +139,7 @@ fn any_item() -> impl Strategy<Value = ImportItem> {
         (0..2, 0..2),
         any::<bool>(),
     );
+
     parts.prop_map(|(kind, id, given, likely, (week, text), is_about)| {
         let path = format!("{kind}/{}", ["a", "a-2", "b", "c", "me"][id]);
         let likely = likely
@@ -149,6 +151,7 @@ fn any_item() -> impl Strategy<Value = ImportItem> {
             ("email", format!("{text}")),
         ];
         let about = is_about.then(|| "everybody".to_owned());
+
         ImportItem {
             about,
             ..item(
@@ -260,6 +263,7 @@ fn a_matched_card_does_not_take_the_path_of_a_settled_one() {
             &[("email", uid.to_owned())],
         )
     };
+
     // The order of two tags is by chance, so several names are tried.
     let mut ours = home(NodeKind::Person);
     let names = ["ann", "bo", "cy", "di", "ed", "flo", "gus", "hal"];
@@ -306,6 +310,7 @@ fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
             mode,
             terms: None,
         };
+
         ours.does(command::Grant {
             lending,
             lease: None,

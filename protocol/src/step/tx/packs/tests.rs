@@ -91,6 +91,7 @@ fn assert_holds(tx: &Tx<'_>, model: &BTreeMap<Key, Note>, group: u8, number: u8)
     assert_eq!(all(tx).unwrap(), Vec::from_iter(model.clone()));
     assert_eq!(tx.packed(&at).unwrap().as_ref(), model.get(&at));
     assert_eq!(tx.has_packed::<Note>(&at).unwrap(), model.contains_key(&at));
+
     for prefix in [
         Key::table(Table::Records),
         Key::records_of(at.bucket(), [group % 2; 8]),
@@ -176,6 +177,7 @@ fn a_shape_stands_once_in_its_pack_and_goes_with_its_last_row() {
             .filter(|bytes| *bytes == note(shape, 0).shape)
             .count()
     };
+
     home.step(|tx| {
         (0..9).for_each(|number| {
             tx.put_packed(&key(0, number), &note(number / 8, 5))
@@ -197,6 +199,7 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
         if !is_lost {
             home.0.0.insert(at, stored);
         }
+
         home.step(|tx| {
             let inside = key(0, place * 5 + 2);
             let outside = key(0, (place * 5 + 7) % 40);

@@ -109,6 +109,7 @@ impl World {
                 boxes: vec![route("one")],
             },
         );
+
         let [
             Event::LinkUp {
                 link: hers,
@@ -118,6 +119,7 @@ impl World {
         else {
             panic!()
         };
+
         self.request(ANA, hers, 1);
         let [
             Event::CalledAtBox {
@@ -129,6 +131,7 @@ impl World {
         else {
             panic!()
         };
+
         self.command(BO, LinkCommand::Refuse { exchange });
         assert!(hers.is_through_market() && matches!(self.events(ANA)[..], [Event::Failed { .. }]));
         self.command(ANA, LinkCommand::Protect { link: hers });
@@ -232,6 +235,7 @@ impl World {
                 self.waiting
                     .retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
             }
+
             let mut is_quiet = true;
             for (who, market, call) in std::mem::take(&mut self.waiting) {
                 if let Some(outcome) = self.answer(&market, &call) {
@@ -242,6 +246,7 @@ impl World {
                     self.waiting.push((who, market, call));
                 }
             }
+
             if is_quiet {
                 return wake;
             }

@@ -49,6 +49,7 @@ impl TableMaps {
                         ..TableMap::default()
                     },
                 );
+
                 // The next file may have more lines above its header.
                 let header = map.header.filter(|line| *line == 0);
                 all.maps.insert(
@@ -60,6 +61,7 @@ impl TableMaps {
                     },
                 );
             }
+
             let imports = all.imports.entry(layout(shape).to_owned()).or_default();
             if let Some(import) =
                 import.filter(|import| imports.iter().all(|known| known != import))
@@ -92,6 +94,7 @@ impl TableMaps {
         if all == before {
             return Ok(());
         }
+
         let mut keys = toml::Table::try_from(&all.maps).map_err(io::Error::other)?;
         keys.insert(
             IMPORTS.to_owned(),

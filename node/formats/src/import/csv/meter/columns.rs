@@ -122,11 +122,13 @@ impl Table<'_> {
         let Some(times) = Times::find(self) else {
             return self.unsure.extend([Topic::Date]);
         };
+
         let (quantities, uncounted) = self.quantities(&times);
         if let Some(named) = self.columns.of("amount") {
             self.columns.0[named].name = None;
             self.columns.0[named].is_amount = false;
         }
+
         for index in quantities.iter().flat_map(|quantity| &quantity.columns) {
             let column = &mut self.columns.0[*index];
             column.name = None;
@@ -137,6 +139,7 @@ impl Table<'_> {
                 self.map.days.get_or_insert(DayOrder::Dmy);
             }
         }
+
         // A meter often has three decimals, so a mark before three digits more likely is the
         // decimal one.
         let first = quantities.first().map(|first| first.columns[0]);
@@ -154,10 +157,12 @@ impl Table<'_> {
             };
             self.answer(Topic::Decimal, |map| &mut map.decimal, guess);
         }
+
         match quantities.first() {
             Some(first) => self.columns.assign(first.columns[0], schema, "amount"),
             None => self.unsure.extend([Topic::Amount]),
         }
+
         let is_register = |(index, column): &(usize, &Column)| {
             let values = column.seen.values();
             let is_named = ["commodity", "direction", "unit"]
@@ -181,6 +186,7 @@ impl Table<'_> {
                     && !values.is_empty()
                     && (tells || is_two_way || values.iter().any(|it| is_energy_unit(it)))
         };
+
         let registers = self
             .columns
             .0
@@ -189,6 +195,7 @@ impl Table<'_> {
             .filter(is_register)
             .map(|(index, _)| index)
             .collect();
+
         self.meter = Some(Meter {
             times,
             quantities,
@@ -221,6 +228,7 @@ impl Table<'_> {
                 .copied()
                 .filter(|index| times::is_clock(&columns.0[*index].title)),
         );
+
         if hours.len() >= HOURS_MIN && said.is_none() {
             return (
                 vec![Quantity {
@@ -231,6 +239,7 @@ impl Table<'_> {
                 Vec::new(),
             );
         }
+
         // Some tables have the units, or the rest of their titles, in a second line.
         let below = self
             .sample
@@ -250,12 +259,14 @@ impl Table<'_> {
             said == Some(*index) || sort(*index) != Sort::default() || is_register(*index)
         };
         let (mut chosen, mut uncounted): (Vec<_>, Vec<_>) = all.into_iter().partition(is_telling);
+
         if chosen.is_empty() {
             let named = columns.of("amount").or(columns.of("reading"));
             chosen = uncounted
                 .extract_if(.., |index| named.is_none_or(|named| named == *index))
                 .collect();
         }
+
         let group = |index: &usize| {
             Sort {
                 unit: "",
@@ -269,6 +280,7 @@ impl Table<'_> {
             .chunk_by(group);
         let mut quantities = Vec::new();
         let mut is_unsure = false;
+
         for (_, group) in &groups {
             let group = Vec::from_iter(group);
             let is_counter = |index: usize| words.counter.are_in(&columns.0[index].plain);
@@ -279,6 +291,7 @@ impl Table<'_> {
                     .position(|(_, unit)| *unit == sort(index).unit)
                     .unwrap_or(UNITS.len())
             };
+
             let mut best = group.iter().copied().min_set_by_key(|index| {
                 (
                     said != Some(*index),
@@ -287,14 +300,17 @@ impl Table<'_> {
                     is_part(index),
                 )
             });
+
             if said == Some(best[0]) {
                 uncounted.extend(group.iter().filter(|index| said != Some(**index)));
             }
+
             if best.len() > 1 && !is_part(&best[0]) {
                 is_unsure = true;
                 best.sort_by_cached_key(|index| sort(*index).direction != DRAWN);
                 best.truncate(1);
             }
+
             // Only gas is measured both by its volume and by its energy.
             let has_volume =
                 sort(best[0]).unit == "kWh" && group.iter().any(|index| sort(*index).unit == "m³");
@@ -308,6 +324,7 @@ impl Table<'_> {
                 sort,
             });
         }
+
         uncounted.retain(|index| !columns.0[*index].seen.is_constant());
         // Energy that was only fed in is a sign that the column of energy drawn has a title that is
         // not known.

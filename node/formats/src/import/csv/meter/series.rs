@@ -49,6 +49,7 @@ impl Table<'_> {
                 one.to = one.to.and_then(|to| to.checked_add(HOUR).ok());
             }
         }
+
         all.sort_by_key(|one| (key(one), one.from));
         let counts = all
             .chunk_by(|one, next| key(one) == key(next))
@@ -64,6 +65,7 @@ impl Table<'_> {
         let has_counters = counts.iter().any(|counts| *counts != Counts::No);
         let mut used = Vec::new();
         let has_use = all.iter().any(|one| !one.amount.is_zero());
+
         for (series, counts) in all
             .chunk_by_mut(|one, next| key(one) == key(next))
             .zip(counts)
@@ -77,6 +79,7 @@ impl Table<'_> {
             {
                 continue;
             }
+
             match values == Values::Counter && (counts != Counts::No || is_still || !has_counters) {
                 true => used.extend(differences(series, meter, left_out)),
                 false => {
@@ -105,6 +108,7 @@ impl Table<'_> {
         all.sort_by_cached_key(key);
         let count = all.len();
         let mut unexplained = 0;
+
         all.dedup_by(|next, kept| {
             let is_same_time = next.from == kept.from && key(next) == key(kept);
             unexplained += usize::from(
@@ -120,6 +124,7 @@ impl Table<'_> {
             };
             is_joined
         });
+
         let may_explain = |index: &usize| {
             let seen = &self.columns.0[*index].seen;
             seen.are_texts()
@@ -136,6 +141,7 @@ impl Table<'_> {
                 .chain(0..self.columns.0.len())
                 .find(may_explain)
         });
+
         let is_answered =
             self.map.out.is_some() || self.map.column("direction").is_some() && said.is_none();
         if let Some(column) = column
@@ -175,6 +181,7 @@ fn counts(series: &[Reading]) -> Counts {
         .collect_vec();
     let falls = steps.iter().filter(|step| **step < Decimal::ZERO).count();
     let first = &series[0];
+
     let Some(&&usual) = rises.get(rises.len() / 2) else {
         return if first.may_be_counter && steps.is_empty() {
             Counts::Maybe
@@ -182,6 +189,7 @@ fn counts(series: &[Reading]) -> Counts {
             Counts::No
         };
     };
+
     let size = if ["Wh", "l"].contains(&first.sort.unit) {
         first.amount / Decimal::ONE_THOUSAND
     } else {
@@ -243,6 +251,7 @@ fn as_intervals(series: &mut [Reading], meter: &Meter) {
         .get(gaps.len().saturating_sub(1) / 2)
         .copied()
         .unwrap_or(HOUR / 2);
+
     let is_net = series
         .iter()
         .filter(|one| one.amount < Decimal::ZERO)
@@ -258,6 +267,7 @@ fn as_intervals(series: &mut [Reading], meter: &Meter) {
             );
             one.date = one.date.map(|_| meter.times.day(one.from));
         }
+
         let watts = [("kW", 1_000), ("W", 1)]
             .into_iter()
             .find(|(unit, _)| *unit == one.sort.unit && one.has_time);
@@ -272,6 +282,7 @@ fn as_intervals(series: &mut [Reading], meter: &Meter) {
             one.to = one.from.checked_add(length).ok();
             one.sort.unit = "kWh";
         }
+
         match one.sort.mark().is_empty() {
             true if is_net => one.sort.direction = NET,
             false if is_all_negative => one.amount = one.amount.abs(),

@@ -81,11 +81,13 @@ fn energy_that_was_fed_in_and_gas_never_count_as_electricity_drawn() {
     ] {
         assert_eq!(said("x.csv", "", table), expected, "{table}");
     }
+
     let both = "Date,Electricity used,Gas used\n2026-02-09,4.5,0.5\n";
     assert_eq!(
         said("x.csv", "measure = 'kwh'", both),
         "electricity 4.5 kWh, gas 0.5 m³"
     );
+
     let lines = "Start,Line,kWh\n2026-02-09 12:00,A,0.5\n2026-02-09 12:00,B,0.2\n";
     assert_eq!(
         said("x.csv", "out = ['A']\ncolumns.direction = 'Line'", lines),
@@ -101,6 +103,7 @@ fn a_table_that_names_no_supply_is_assumed_to_be_electricity_until_somebody_says
         said("download.csv", "supply = 'gas'", HALF_HOURS),
         "gas 1 kWh"
     );
+
     let ids = |map: &str| {
         let map = TableMap::parse(map).unwrap();
         let records = read(
@@ -112,6 +115,7 @@ fn a_table_that_names_no_supply_is_assumed_to_be_electricity_until_somebody_says
         )
         .unwrap()
         .records;
+
         Vec::from_iter(records.into_iter().flat_map(|one| {
             [one.record.to_string()]
                 .into_iter()
@@ -139,6 +143,7 @@ fn a_counter_gives_its_differences_and_a_doubtful_one_is_asked_about() {
         ),
         "electricity 2 kWh"
     );
+
     let mut faulty = Vec::from_iter((0..13).map(|hour| format!("{}.5", 5400 + hour)));
     faulty[5..8].fill("0.0".to_owned());
     assert_eq!(

@@ -64,6 +64,7 @@ fn clock(text: &str) -> Option<SignedDuration> {
     let hour = parts.next()??;
     let minute = parts.next()??;
     let second = parts.next().unwrap_or(Some(0))?;
+
     let hour = match half.replace('.', "").as_str() {
         "" => hour,
         "am" => hour % 12,
@@ -98,6 +99,7 @@ impl Times {
                 * 2
                 > table.sample.len()
         };
+
         let is_day = |index: &usize| {
             let column = &columns.0[*index];
             let is_unix = ["time", "date", "epoch", "start", "end"]
@@ -125,6 +127,7 @@ impl Times {
             .filter(|field| table.map.has_column(field))
             .find_map(|field| columns.of(field));
         let has_hours = |index: &usize| most_are(*index, &|cell| without_hour(cell).1);
+
         let best = days.iter().copied().min_by_key(|index| {
             (
                 !words.start.are_in(&columns.0[*index].plain),
@@ -141,6 +144,7 @@ impl Times {
                 .sample
                 .iter()
                 .all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")));
+
         let start = When {
             day,
             clock: if needs_clock {
@@ -149,6 +153,7 @@ impl Times {
                 None
             },
         };
+
         let end = When {
             day: end_days.first().copied().unwrap_or(day),
             clock: end_clocks.first().copied(),
@@ -162,6 +167,7 @@ impl Times {
                 .iter()
                 .all(|row| row.get(hour).map(str::trim) != Some("0"))
         });
+
         let is_utc = |column: &Column| {
             column
                 .plain
@@ -172,6 +178,7 @@ impl Times {
             Some(name) if !is_utc(&columns.0[day]) => time_text::zone(name),
             _ => None,
         };
+
         let times = Self {
             start: if lacks_start { end } else { start },
             end: if has_end && !lacks_start {
@@ -183,6 +190,7 @@ impl Times {
             first_hour: counts_from_one.into(),
             zone: zone.unwrap_or(TimeZone::UTC),
         };
+
         for index in [day, end.day] {
             table.columns.0[index].value_type = Some(Type::Date);
         }
@@ -261,6 +269,7 @@ impl Times {
                 has_time: true,
             });
         }
+
         let date: Date = column.date(cell, Some(20))?.to_string().parse().ok()?;
         let written = match when.clock {
             Some(column) => cells.get(column)?,
@@ -275,6 +284,7 @@ impl Times {
                 )
                 .ok()
         };
+
         if let Ok(hour) = written.trim().parse::<u8>() {
             // Hours are counted as they pass, so a day has 23 or 25 of them when the clock changes.
             let from = at(SignedDuration::ZERO)?
@@ -289,6 +299,7 @@ impl Times {
                 has_time: true,
             });
         }
+
         let mut range = written.split(['-', '–']).map(clock);
         let start = range.next().flatten();
         let end = range.next().flatten();

@@ -52,6 +52,7 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
     {
         return Reading { text, ..notice };
     }
+
     let is_hers = |sentence: &String| {
         let mut bills = labels::find(sentence)
             .into_iter()
@@ -67,6 +68,7 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
             )
         }) && billed(sentence).is_some()
     };
+
     let hers = if has(subject, ADVERTISING) {
         None
     } else {
@@ -75,6 +77,7 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
     let Some(category) = category(subject).or(hers.as_ref().map(|_| Category::Bill)) else {
         return Reading::default();
     };
+
     let rows = rows::of_text(&text);
     let sheet = Sheet::of(&rows);
     let is_paid = has(subject, PAID) && !has(subject, "invoice bill facture rechnung factuur")
@@ -91,6 +94,7 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
             ..Reading::default()
         };
     };
+
     let debited = sentences(&text).find_map(|sentence| {
         let (_, place) = labels::find(&sentence)
             .into_iter()
@@ -109,6 +113,7 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
     });
     let mut reading = sheet.reading(category, total, text.clone());
     let is_month_first = reading.currency.as_deref() == Some("USD");
+
     // Any other day in a mail is more often that of the payment, and the mail has its own.
     reading.date = sheet.days(Role::Issued, is_month_first).next();
     reading.due = sheet
@@ -140,6 +145,7 @@ pub(super) fn billed(text: &str) -> Option<Money> {
                 .into_iter()
                 .find(|(role, _)| is_bill(*role))
                 .map(|(_, place)| place.end);
+
             let word = || {
                 words(&sentence)
                     .into_iter()
@@ -172,6 +178,7 @@ fn category(subject: &str) -> Option<Category> {
     if has(subject, ADVERTISING) {
         return None;
     }
+
     let category = |(role, place): (Role, std::ops::Range<usize>)| match role {
         Role::CreditNote
             if !subject[place.clone()].eq_ignore_ascii_case("avoir") || has(subject, "votre") =>
@@ -204,6 +211,7 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
     };
     let all = Vec::from_iter(sentences(text).filter(is_telling).filter_map(priced));
     let size = |money: &Money| money.amount.millionths();
+
     let (former, new) = match all
         .iter()
         .find(|(amounts, _)| amounts.len() > 1)
@@ -218,6 +226,7 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
             } else {
                 [amounts[0], amounts[1]]
             };
+
             // In "up by €3 to €22.99" the small amount is the difference.
             let is_difference = size(&former).map(|size| size.saturating_mul(2)) < size(&new);
             let before = match new.amount.plus(former.amount.negated()) {
@@ -240,6 +249,7 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
         }
         None => (None, None),
     };
+
     if former.is_none()
         && !(has(text, PRICES)
             && has(text, "your votre vos ihr ihre dein uw je su tu")
@@ -247,6 +257,7 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
     {
         return None;
     }
+
     let currency = new.and_then(|new| values::currency_code(new.currency, text));
     Some(Reading {
         subtype: Some(Subtype::PriceNotice),
@@ -313,6 +324,7 @@ fn without_links(text: &str) -> String {
                 .rsplit_once('.')
                 .is_some_and(|(_, end)| end.len() > 1 && end.chars().all(char::is_alphabetic))
     };
+
     let lines = text.lines().map(|line| {
         line.split_whitespace()
             .filter(|word| !is_link(word))
@@ -339,6 +351,7 @@ mod tests {
             ..
         } = reading(subject, text);
         assert!(!text.contains("pay.example"), "{text}");
+
         let amounts = [former_amount, amount]
             .into_iter()
             .flatten()

@@ -17,6 +17,7 @@ fn said(text: &str) -> String {
         ..
     } = guess(text);
     assert!(!is_exact);
+
     [
         shown(author),
         shown(reference),
@@ -93,6 +94,7 @@ fn credit_is_negative_and_other_papers_have_no_amount() {
         );
     }
     assert_eq!(guess("Invoice\nTotal - 9.90").category, Category::Bill);
+
     for text in [
         "Relevé de compte\nFACTURE CARTE 12\nTotal\t80,00",
         "Invoice\nThank you",
@@ -123,11 +125,13 @@ fn only_a_statement_makes_a_bill_paid_or_collected() {
         (false, None, Some("DE02120300000000202051"))
     );
     assert_eq!(with("IBAN DE03 1203 0000 0000 2020 51").iban, None);
+
     let collected = with("It will be debited from DE02120300000000202051.");
     assert_eq!(
         (collected.direct_debit, collected.iban.as_deref()),
         (true, Some("DE02120300000000202051"))
     );
+
     let moved = with(
         "DE02120300000000202051 is closed, pay to de89 3704 0044 0532 0130 00\nDE02120300000000202051",
     );
@@ -152,6 +156,7 @@ fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_sell
         shown(guess("Facture\nTotal TTC\t700,00 €\nSolde en votre faveur\t63,00 €").payable),
         "-63"
     );
+
     let discounted =
         guess("Rechnung\nDatum 02.03.2026\nSumme 200,00 €\nInnerhalb 10 Tagen 2 % Skonto");
     assert_eq!(

@@ -79,6 +79,7 @@ fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
     if unit.starts_with('%') || measure(unit).is_some_and(|unit| !is_currency(unit)) {
         return None;
     }
+
     let leading = measure(sign).filter(|sign| is_currency(sign));
     let currency = leading.or_else(|| measure(unit));
     let groups: Vec<&str> = number.split(MARKS).collect();
@@ -89,6 +90,7 @@ fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
     if whole[1..].iter().any(|group| group.len() != 3) {
         return None;
     }
+
     // A dash that stands apart from the number and its currency is punctuation.
     let is_negative = before.ends_with(MINUSES)
         || leading.is_some()
@@ -108,6 +110,7 @@ pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option
         letter.is_whitespace() || letter.is_ascii_digit() || "():,".contains(letter)
     });
     let mut named = words.filter_map(measure).filter(|named| is_currency(named));
+
     // A word in capitals may be a code by chance, so a sign that stands for itself comes first.
     let written = written.or_else(|| {
         named
@@ -131,9 +134,11 @@ pub(super) fn days(text: &str) -> Vec<Day> {
         {
             continue;
         }
+
         let [first, second, third] = [0, 1, 2].map(|at| three[at].0.as_str());
         let marks = [0, 1].map(|at| text[three[at].1.end..three[at + 1].1.start].trim());
         let is_marked = marks[0] == marks[1] && ["/", ".", "-"].contains(&marks[0]);
+
         // Three numbers within a longer run are a phone number or a reference.
         let goes_on = |rest: &str| rest.starts_with(|letter: char| letter.is_ascii_digit());
         let is_alone = !text[place.end..]
@@ -148,6 +153,7 @@ pub(super) fn days(text: &str) -> Vec<Day> {
                 .flatten()
         };
         let both = |day| (day, day);
+
         let (day_first, month_first) = match (small(first), small(second)) {
             (Some(one), Some(two)) if is_marked && is_alone => {
                 (date(third, two, one), date(third, one, two))
@@ -165,6 +171,7 @@ pub(super) fn days(text: &str) -> Vec<Day> {
             }
             _ => continue,
         };
+
         found.extend(day_first.or(month_first).map(|_| Day {
             place,
             day_first,

@@ -108,6 +108,7 @@ impl<'d> Flat<'d> {
             .filter(|sort| *sort == b"Form")?;
         let content = form.get_plain_content().ok()?;
         self.push("q", Vec::new());
+
         if let Ok(matrix) = form
             .dict
             .get_deref(b"Matrix", document)
@@ -115,6 +116,7 @@ impl<'d> Flat<'d> {
         {
             self.push("cm", matrix.clone());
         }
+
         self.draw(
             &content,
             dictionary(document, &form.dict, b"Resources").unwrap_or(resources),
